@@ -54,6 +54,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <unboundid.version>7.0.6</unboundid.version>
+    <vertx.version>5.2.3</vertx.version>
 
     <!-- What generates code. Newer gRPC generators are not published for Linux: see proto/README.md. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
@@ -248,6 +250,16 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.unboundid</groupId>
+        <artifactId>unboundid-ldapsdk</artifactId>
+        <version>${unboundid.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

@@ -179,6 +179,16 @@
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <classifier>${native.classifier}</classifier>
     </dependency>
+    <!-- Last in the class path, since only gateways load them. The portal: HTTP, WebSocket, cookies, compression. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+    </dependency>
+    <!-- Checks passwords and reads groups in LDAP and Active Directory. -->
+    <dependency>
+      <groupId>com.unboundid</groupId>
+      <artifactId>unboundid-ldapsdk</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
