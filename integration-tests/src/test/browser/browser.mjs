@@ -1,0 +1,44 @@
+// Starts the Chromium of this machine for a test. BrowserScript runs the scripts of this folder.
+import { existsSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { chromium } from "playwright-core";
+
+// Long enough for a busy machine; a wait ends as soon as its condition holds.
+const PATIENCE = 30_000;
+
+// A test talks to its own servers alone.
+const QUIET = [
+  "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run", "--disable-quic"
+];
+
+// Runs a story with a browser, and closes the browser however the story ends. Flags are Chromium's.
+export async function withBrowser(story, flags = []) {
+  const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync);
+  if (!executablePath) {
+    throw new Error("expected chromium on the PATH, found none; scripts/test installs it");
+  }
+  const browser = await chromium.launch({ executablePath, args: [...QUIET, ...flags] });
+  try {
+    return await story(browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+/*
+ * A page with cookies and storage of its own; options are those of Playwright's newContext. Its list "faults" collects
+ * uncaught errors and what the content security policy has blocked.
+ */
+export async function newPage(browser, options = {}) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: "en-GB", ...options });
+  context.setDefaultTimeout(PATIENCE);
+  const page = await context.newPage();
+  page.faults = [];
+  page.on("pageerror", (error) => page.faults.push(error.stack ?? error.message));
+  page.on("console", (message) => {
+    if (message.text().includes("Content Security Policy")) {
+      page.faults.push(message.text());
+    }
+  });
+  return page;
+}
