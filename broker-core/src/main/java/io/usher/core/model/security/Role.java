@@ -13,5 +13,7 @@ public enum Role {
     /** Requests on behalf of any user: a portal or a gateway that has authenticated them. */
     GATEWAY,
     /** Requests on behalf of one user. */
-    CLIENT
+    CLIENT,
+    /** Signs people in, and has hosts check their passwords and log them on. */
+    PORTAL
 }

@@ -14,6 +14,7 @@ import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.QueueServiceGrpc;
@@ -24,6 +25,7 @@ import io.usher.proto.v1.ScalingServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.util.Collections;
@@ -49,6 +51,8 @@ public final class AccessTable {
     static final Set<Role> OPERATORS = roles(Role.ADMIN, Role.OPERATOR);
     static final Set<Role> ADMINISTRATORS = roles(Role.ADMIN);
     static final Set<Role> AGENTS = roles(Role.AGENT);
+    static final Set<Role> PORTALS = roles(Role.PORTAL);
+    static final Set<Role> READERS_AND_PORTALS = roles(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.PORTAL);
     /** Roles that ask for sessions. */
     static final Set<Role> USERS = roles(Role.ADMIN, Role.GATEWAY, Role.CLIENT);
     /** Roles that ask for sessions of any user. */
@@ -70,6 +74,7 @@ public final class AccessTable {
         catalogue();
         hosts();
         sessions();
+        signIns();
         questions();
     }
 
@@ -157,12 +162,18 @@ public final class AccessTable {
 
     private static void sessions() {
         rows(SessionServiceGrpc.SERVICE_NAME, USERS, "AssignSession");
-        rows(SessionServiceGrpc.SERVICE_NAME, READERS, "GetSession", "WatchSessions");
-        rows(SessionServiceGrpc.SERVICE_NAME, READERS_FOR_ANYBODY, "ListSessions");
+        rows(SessionServiceGrpc.SERVICE_NAME, READERS, "WatchSessions");
+        rows(SessionServiceGrpc.SERVICE_NAME, READERS_FOR_ANYBODY, "GetSession", "ListSessions");
         rows(SessionServiceGrpc.SERVICE_NAME, OPERATORS, "DisconnectSession", "EndSession");
         rows(QueueServiceGrpc.SERVICE_NAME, USERS, "WatchAssignment");
         rows(QueueServiceGrpc.SERVICE_NAME, READERS, "ListQueueEntries");
         rows(QueueServiceGrpc.SERVICE_NAME, USERS_AND_OPERATORS, "CancelQueueEntry");
+    }
+
+    private static void signIns() {
+        // Only a portal signs in another person than the caller.
+        rows(SignInServiceGrpc.SERVICE_NAME, READERS_AND_PORTALS, "CreateSignIn", "GetSignIn", "DeleteSignIn");
+        rows(LogonServiceGrpc.SERVICE_NAME, PORTALS, "CheckPassword", "PrepareLogon");
     }
 
     private static void questions() {

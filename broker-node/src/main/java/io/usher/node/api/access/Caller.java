@@ -110,7 +110,11 @@ public record Caller(Identity identity, Set<Role> roles, String address, Optiona
         if (identity.names().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Origin(identity.name(), sortedRoles(), address, broker));
+        // The local administrator has every role at every feature level, and a log below level 3 cannot hold this one.
+        List<Role> recorded = sortedRoles().stream()
+                .filter(role -> role != Role.PORTAL || !identity.isOfThisMachine())
+                .toList();
+        return Optional.of(new Origin(identity.name(), recorded, address, broker));
     }
 
     /** The roles in order. */

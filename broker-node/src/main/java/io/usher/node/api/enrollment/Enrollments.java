@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 final class Enrollments {
 
     private static final List<Role> OF_HOSTS = List.of(Role.AGENT);
-    private static final List<Role> OF_GATEWAYS = List.of(Role.GATEWAY);
+    private static final List<Role> OF_GATEWAYS = List.of(Role.GATEWAY, Role.PORTAL);
 
     private final OwnSite site;
     private final Clock clock;
