@@ -9,6 +9,7 @@ import java.util.Optional;
  * Everything that a gateway has to know before it starts.
  *
  * @param ports where clients arrive, and what they get there
+ * @param portal where browsers arrive; empty for none
  * @param name name of the gateway
  * @param brokers brokers of the site
  * @param site id of the site; empty for the only one that the brokers serve
@@ -21,6 +22,7 @@ import java.util.Optional;
  */
 public record GatewayConfig(
         List<PublishedPort> ports,
+        Optional<PortalConfig> portal,
         String name,
         List<Address> brokers,
         Optional<String> site,

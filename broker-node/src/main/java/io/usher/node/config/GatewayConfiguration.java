@@ -9,9 +9,12 @@ import io.usher.node.config.option.SettingsReader;
 import io.usher.node.config.option.Sources;
 import io.usher.node.config.option.ValuePlace;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The configuration of a gateway. Stateless. */
 public final class GatewayConfiguration implements Configuration<GatewayConfig> {
@@ -41,6 +44,9 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                     settings, complaints, GatewayOptions.TLS.directory(), GatewayOptions.TLS.all());
             new Checks(settings, complaints).brokers(GatewayOptions.BROKERS, GatewayOptions.TLS.all());
             ports(settings, complaints);
+            new PortalConfiguration(settings).check(complaints);
+            settings.find(PortalOptions.LISTEN)
+                    .ifPresent(listen -> ownPort(PortalOptions.LISTEN, listen, settings, complaints));
             agentless(settings, complaints);
             settings.find(GatewayOptions.MONITORING_LISTEN)
                     .ifPresent(listen -> monitoring(listen, settings, complaints));
@@ -54,7 +60,10 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
         List<PublishedPort> ports = settings.find(GatewayOptions.PORTS).orElse(List.of());
         ValuePlace place = settings.place(GatewayOptions.PORTS);
         String key = GatewayOptions.PORTS.key();
-        if (settings.find(GatewayOptions.PORTS).isPresent() && ports.isEmpty()) {
+        boolean hasPortal = settings.isGiven(PortalOptions.LISTEN);
+        if (!hasPortal && !settings.isGiven(GatewayOptions.PORTS)) {
+            complaints.missing(key, GatewayOptions.PORTS.howToSet() + "; or set portal.listen");
+        } else if (!hasPortal && settings.find(GatewayOptions.PORTS).isPresent() && ports.isEmpty()) {
             complaints.add(place, key, "at least one port", "none");
         }
         ports.stream()
@@ -81,18 +90,31 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
         if (!listen.isLoopback()) {
             complaints.add(place, key, "an address on loopback, such as 127.0.0.1:7481", "'" + listen + "'");
         }
-        settings.find(GatewayOptions.PORTS).orElse(List.of()).stream()
-                .filter(port -> listen.excludes(port.listen()))
+        ownPort(GatewayOptions.MONITORING_LISTEN, listen, settings, complaints);
+    }
+
+    private static void ownPort(Option<Address> option, Address listen, Settings settings, Complaints complaints) {
+        Map<Address, Option<?>> others = new LinkedHashMap<>();
+        settings.find(GatewayOptions.PORTS)
+                .orElse(List.of())
+                .forEach(port -> others.put(port.listen(), GatewayOptions.PORTS));
+        Stream.of(GatewayOptions.HOSTS_LISTEN, PortalOptions.LISTEN)
+                .filter(other -> !other.equals(option))
+                .forEach(other -> settings.find(other).ifPresent(address -> others.put(address, other)));
+        others.entrySet().stream()
+                .filter(other -> listen.excludes(other.getKey()))
                 .findFirst()
-                .ifPresent(port -> complaints.add(
-                        place,
-                        key + ": " + listen + " is taken by " + GatewayOptions.PORTS.key() + ", " + port.listen()
+                .ifPresent(other -> complaints.add(
+                        settings.place(option),
+                        option.key() + ": " + listen + " is taken by "
+                                + other.getValue().key() + ", " + other.getKey()
                                 + "; choose another port for one of them"));
     }
 
     private static GatewayConfig config(Settings settings) {
         return new GatewayConfig(
-                settings.get(GatewayOptions.PORTS),
+                settings.find(GatewayOptions.PORTS).orElse(List.of()),
+                new PortalConfiguration(settings).config(),
                 settings.get(GatewayOptions.NAME),
                 settings.get(GatewayOptions.BROKERS),
                 settings.find(GatewayOptions.SITE),

@@ -6,15 +6,17 @@ import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.telemetry.LogThreshold;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The options of {@code usher gateway}, each declared once. */
 final class GatewayOptions {
-    static final Option<List<PublishedPort>> PORTS = Option.required(
+    static final Option<List<PublishedPort>> PORTS = Option.suggested(
             "ports",
             new ListType<>(OptionTypes.PUBLISHED_PORT),
             "['0.0.0.0:3389=office']",
             "Addresses that accept RDP clients, each with the published resource that it serves. An RDP",
-            "client cannot name a desktop, so each resource needs a port or an address of its own.");
+            "client cannot name a desktop, so each resource needs a port or an address of its own.",
+            "Required without a portal.");
     static final Option<String> NAME = Option.usually(
             "gateway.name",
             OptionTypes.IDENTIFIER_TEXT,
@@ -92,23 +94,27 @@ final class GatewayOptions {
             LogThreshold.INFO,
             "Log level: off, error, warn, info, debug or trace. The log goes to standard error.");
 
-    static final List<Option<?>> ALL = List.of(
-            PORTS,
-            NAME,
-            BROKERS,
-            SITE,
-            TLS.directory(),
-            TLS.certificate(),
-            TLS.key(),
-            TLS.authorities(),
-            CLIENTS_WITHOUT_TLS,
-            CLIENTS_BALANCERS,
-            KEEP_DOMAIN,
-            USERS_PER_ADDRESS,
-            HOSTS_LISTEN,
-            HOSTS_ADVERTISE,
-            MONITORING_LISTEN,
-            LOG_LEVEL);
+    static final List<Option<?>> ALL = Stream.of(
+                    List.<Option<?>>of(PORTS),
+                    PortalOptions.ALL,
+                    List.<Option<?>>of(
+                            NAME,
+                            BROKERS,
+                            SITE,
+                            TLS.directory(),
+                            TLS.certificate(),
+                            TLS.key(),
+                            TLS.authorities(),
+                            CLIENTS_WITHOUT_TLS,
+                            CLIENTS_BALANCERS,
+                            KEEP_DOMAIN,
+                            USERS_PER_ADDRESS,
+                            HOSTS_LISTEN,
+                            HOSTS_ADVERTISE,
+                            MONITORING_LISTEN,
+                            LOG_LEVEL))
+            .flatMap(List::stream)
+            .toList();
 
     private GatewayOptions() {}
 }

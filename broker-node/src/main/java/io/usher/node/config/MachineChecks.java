@@ -4,6 +4,7 @@ import io.usher.node.config.option.Complaints;
 import io.usher.node.config.option.ConfigurationException;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.Settings;
+import io.usher.node.files.SecretFile;
 import io.usher.node.files.WebhookFile;
 import io.usher.node.tls.CertificateEnds;
 import io.usher.node.tls.ReloadedTls;
@@ -85,7 +86,15 @@ public final class MachineChecks {
     private void gateway() {
         certificate(GatewayOptions.TLS.certificate(), GatewayOptions.TLS.key());
         authorities(GatewayOptions.TLS.authorities());
-        settings.get(GatewayOptions.PORTS).forEach(port -> address(GatewayOptions.PORTS, port.listen()));
+        settings.find(GatewayOptions.PORTS)
+                .orElse(List.of())
+                .forEach(port -> address(GatewayOptions.PORTS, port.listen()));
+        address(PortalOptions.LISTEN);
+        certificate(PortalOptions.CERTIFICATE, PortalOptions.KEY);
+        List.of(PortalOptions.DIRECTORY_CA, PortalOptions.ISSUER_CA).forEach(this::authorities);
+        for (Option<Path> secret : List.of(PortalOptions.SEARCH_PASSWORD, PortalOptions.CLIENT_SECRET)) {
+            settings.find(secret).ifPresent(file -> usable(secret, () -> SecretFile.read(file)));
+        }
     }
 
     private void certificate(Option<Path> certificate, Option<Path> key) {

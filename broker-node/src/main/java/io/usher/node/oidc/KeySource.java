@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** Fetches the public keys of an issuer from the address in its discovery document. Blocks; for one thread. */
+/** Asks an issuer for its discovery document, its keys and more, with bounds on time and size. Blocks; thread-safe. */
 final class KeySource {
 
     /** Time limit of a whole answer. */
@@ -53,30 +53,56 @@ final class KeySource {
         http = builder.build();
     }
 
+    /** What the issuer answers at an address. */
+    record Answer(URI uri, int status, String body) {
+        /** Returns the body of an answer with status 200. */
+        String successful() throws IOException {
+            if (status != 200) {
+                throw new IOException(uri + " answers with status " + status);
+            }
+            return body;
+        }
+    }
+
     /** @throws IOException when the issuer cannot be reached or its answer is not valid */
     JWKSet fetch() throws IOException, InterruptedException {
-        String base = settings.issuer().toString();
-        String path = base.endsWith("/") ? base : base + "/";
         try {
-            Map<String, Object> document =
-                    JSONObjectUtils.parse(get(URI.create(path + ".well-known/openid-configuration")));
-            String issuer = JSONObjectUtils.getString(document, "issuer");
-            if (!base.equals(issuer)) {
-                throw new IOException("expected the issuer " + base + ", found one that says it is " + issuer);
-            }
-            URI keys = JSONObjectUtils.getURI(document, "jwks_uri");
-            if (keys == null) {
-                throw new IOException("the issuer names no jwks_uri");
-            }
-            return PublishedKeys.parse(get(keys));
+            return keys(discover());
         } catch (ParseException e) {
             throw new IOException("the issuer answers no keys: " + e.getMessage(), e);
         }
     }
 
+    /** Fetches the discovery document. */
+    Map<String, Object> discover() throws IOException, InterruptedException, ParseException {
+        String base = settings.issuer().toString();
+        String path = base.endsWith("/") ? base : base + "/";
+        Map<String, Object> document =
+                JSONObjectUtils.parse(get(URI.create(path + ".well-known/openid-configuration")));
+        String issuer = JSONObjectUtils.getString(document, "issuer");
+        if (!base.equals(issuer)) {
+            throw new IOException("expected the issuer " + base + ", found one that says it is " + issuer);
+        }
+        return document;
+    }
+
+    /** Fetches the keys that a discovery document names. */
+    JWKSet keys(Map<String, Object> document) throws IOException, InterruptedException, ParseException {
+        URI keys = JSONObjectUtils.getURI(document, "jwks_uri");
+        if (keys == null) {
+            throw new IOException("the issuer names no jwks_uri");
+        }
+        return PublishedKeys.parse(get(keys));
+    }
+
     private String get(URI uri) throws IOException, InterruptedException {
         requireSafe(uri);
-        HttpRequest request = HttpRequest.newBuilder(uri).GET().build();
+        return send(HttpRequest.newBuilder(uri).GET().build()).successful();
+    }
+
+    /** Sends a request to an address that has passed {@link #requireSafe}. */
+    Answer send(HttpRequest request) throws IOException, InterruptedException {
+        URI uri = request.uri();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         Future<HttpResponse<Void>> exchange = http.sendAsync(
                 request,
@@ -86,13 +112,10 @@ final class KeySource {
                     }
                 })));
         int status = await(uri, exchange).statusCode();
-        if (status != 200) {
-            throw new IOException(uri + " answers with status " + status);
-        }
         if (body.size() > MAX_BYTES) {
             throw new IOException(uri + " answers with more than " + MAX_BYTES + " bytes");
         }
-        return body.toString(StandardCharsets.UTF_8);
+        return new Answer(uri, status, body.toString(StandardCharsets.UTF_8));
     }
 
     /**

@@ -66,6 +66,15 @@ final class TokenCheck {
             CacheBuilder.newBuilder().maximumSize(REMEMBERED).build();
 
     TokenCheck(OidcSettings settings, JWKSet keys) {
+        this(settings, keys, Set.of("exp", settings.userClaim()));
+    }
+
+    /** An ID token need not name the user: the UserInfo endpoint may do that. */
+    static TokenCheck ofIdTokens(OidcSettings settings, JWKSet keys) {
+        return new TokenCheck(settings, keys, Set.of("exp", "iat", "sub"));
+    }
+
+    private TokenCheck(OidcSettings settings, JWKSet keys, Set<String> requiredClaims) {
         this.settings = settings;
         this.keys = keys;
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<>(keys)));
@@ -73,7 +82,7 @@ final class TokenCheck {
         processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(
                 settings.audience(),
                 new JWTClaimsSet.Builder().issuer(settings.issuer().toString()).build(),
-                Set.of("exp", settings.userClaim())));
+                requiredClaims));
     }
 
     private static void requireKnown(@Nullable JOSEObjectType type) throws BadJWTException {
@@ -111,7 +120,7 @@ final class TokenCheck {
         return holder;
     }
 
-    private JWTClaimsSet verified(String token) throws TokenException {
+    JWTClaimsSet verified(String token) throws TokenException {
         try {
             return processor.process(token, null);
         } catch (BadJWTException e) {
@@ -124,7 +133,7 @@ final class TokenCheck {
         }
     }
 
-    private TokenHolder holder(JWTClaimsSet claims) throws TokenException {
+    TokenHolder holder(JWTClaimsSet claims) throws TokenException {
         try {
             String user = claims.getStringClaim(settings.userClaim());
             if (user == null || !isPlain(user)) {

@@ -1,4 +1,4 @@
-/** Bearer tokens: authenticates users by tokens of an OpenID Connect issuer. */
+/** OpenID Connect: checks the bearer tokens of callers, and signs people in for the portal. */
 @NullMarked
 package io.usher.node.oidc;
 

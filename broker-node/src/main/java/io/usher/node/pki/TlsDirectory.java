@@ -55,4 +55,13 @@ public record TlsDirectory(Path path) {
     public Path clientKey() {
         return path.resolve("client.key");
     }
+
+    /** What the portal of a gateway presents to browsers. */
+    public Path portalCertificate() {
+        return path.resolve("portal.crt");
+    }
+
+    public Path portalKey() {
+        return path.resolve("portal.key");
+    }
 }

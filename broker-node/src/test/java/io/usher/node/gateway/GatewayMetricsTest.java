@@ -71,6 +71,7 @@ class GatewayMetricsTest {
     private static GatewayConfig config(Address broker, Address monitoring) {
         return new GatewayConfig(
                 List.of(new PublishedPort(new Address("127.0.0.1", 0), "desk")),
+                Optional.empty(),
                 "gateway",
                 List.of(broker),
                 Optional.empty(),

@@ -153,6 +153,7 @@ class AgentlessHostsTest {
     private GatewayProcess gateway(Address place) throws IOException {
         return GatewayProcess.start(new GatewayConfig(
                 List.of(new PublishedPort(new Address("127.0.0.1", 0), "desk")),
+                Optional.empty(),
                 "gateway",
                 List.of(address),
                 Optional.empty(),

@@ -34,7 +34,7 @@ public final class ConfigText {
         List<String> lines = new ArrayList<>(List.of(""));
         option.purpose().forEach(line -> lines.add(indent + "# " + line));
         boolean isSet = option.need() != Option.Need.IMPLIED
-                && (option.usual().isPresent() || option.need() == Option.Need.REQUIRED);
+                && (option.usual().isPresent() || option.need() != Option.Need.OPTIONAL);
         if (option.need() == Option.Need.REQUIRED) {
             lines.add(indent + "# Required.");
         }

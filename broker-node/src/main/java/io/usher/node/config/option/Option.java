@@ -21,6 +21,8 @@ public record Option<T>(
     public enum Need {
         /** The configuration is refused without it. */
         REQUIRED,
+        /** Another option can take its place. A sample sets it. */
+        SUGGESTED,
         /** It may be left out. */
         OPTIONAL,
         /** It may be left out, and then follows from other options. So a sample leaves it out, too. */
@@ -46,6 +48,11 @@ public record Option<T>(
         return new Option<>(key, type, Optional.empty(), Need.REQUIRED, example, List.of(purpose));
     }
 
+    /** An option that is required unless another one takes its place; its configuration checks that. */
+    public static <T> Option<T> suggested(String key, OptionType<T> type, String example, String... purpose) {
+        return new Option<>(key, type, Optional.empty(), Need.SUGGESTED, example, List.of(purpose));
+    }
+
     /** An option that may be left out and then has no value. */
     public static <T> Option<T> optional(String key, OptionType<T> type, String example, String... purpose) {
         return new Option<>(key, type, Optional.empty(), Need.OPTIONAL, example, List.of(purpose));
@@ -59,6 +66,11 @@ public record Option<T>(
     /** Its flag on the command line. */
     public String flag() {
         return "--" + key.replace('.', '-');
+    }
+
+    /** What to do when it is missing. */
+    public String howToSet() {
+        return "set it in the file, as " + flag() + " or as " + variable() + ", for example to " + example;
     }
 
     /** A short word for what it takes, upper case. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The types that options have. */
@@ -81,6 +82,24 @@ public final class OptionTypes {
             new ListType<>(new ScalarType<>("WORD", "a program or an argument", text -> text, OptionTypes::quoted));
 
     private OptionTypes() {}
+
+    /** Texts of one line that have a certain form. */
+    public static OptionType<String> text(String label, String expected, Predicate<String> isValid) {
+        return new ScalarType<>(label, expected, text -> valid(name(text), isValid), OptionTypes::quoted);
+    }
+
+    /** Addresses of a certain form. */
+    public static OptionType<URI> uri(String expected, Predicate<URI> isValid) {
+        return new ScalarType<>(
+                "URI", expected, text -> valid(URI.create(text), isValid), uri -> quoted(uri.toString()));
+    }
+
+    private static <T> T valid(T value, Predicate<T> isValid) {
+        if (!isValid.test(value)) {
+            throw new IllegalArgumentException("another form");
+        }
+        return value;
+    }
 
     /** Durations between two, both allowed. */
     public static OptionType<Duration> duration(Duration least, Duration most) {

@@ -56,10 +56,7 @@ public final class SettingsReader {
             return new Settings.Effective<>(option, option.type().read(option.key(), raw, complaints), raw.place());
         }
         if (option.need() == Option.Need.REQUIRED) {
-            complaints.missing(
-                    option.key(),
-                    "set it in the file, as " + option.flag() + " or as " + option.variable() + ", for example to "
-                            + option.example());
+            complaints.missing(option.key(), option.howToSet());
         }
         return new Settings.Effective<>(option, option.usual(), ValuePlace.NOWHERE);
     }

@@ -44,7 +44,7 @@ class ConfigTextTest {
             } else if (option.usual().isPresent()) {
                 assertThat(value.place().source()).as(option.key()).isEqualTo(ValuePlace.Source.FILE);
                 assertThat(value.value()).as(option.key()).isEqualTo(option.usual());
-            } else if (option.need() == Option.Need.REQUIRED) {
+            } else if (option.need() != Option.Need.OPTIONAL) {
                 assertThat(value.text()).as(option.key()).contains(option.example());
             } else {
                 assertThat(value.place().source()).as(option.key()).isEqualTo(ValuePlace.Source.DEFAULT);
