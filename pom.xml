@@ -20,6 +20,7 @@
 
   <modules>
     <module>proto</module>
+    <module>proto/client</module>
     <module>broker-core</module>
     <module>broker-node</module>
     <module>integration-tests</module>
@@ -171,6 +172,11 @@
       <dependency>
         <groupId>io.usher</groupId>
         <artifactId>usher-proto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.usher</groupId>
+        <artifactId>usher-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -61,6 +61,10 @@
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
+      <artifactId>usher-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
       <artifactId>usher-proto</artifactId>
     </dependency>
 

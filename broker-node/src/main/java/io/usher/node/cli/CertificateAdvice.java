@@ -1,6 +1,6 @@
 package io.usher.node.cli;
 
-import io.usher.node.cli.client.Failure;
+import io.usher.client.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

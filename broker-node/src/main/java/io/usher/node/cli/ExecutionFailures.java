@@ -1,6 +1,6 @@
 package io.usher.node.cli;
 
-import io.usher.node.cli.client.CallFailedException;
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.output.ReaderGoneException;
 import io.usher.node.config.option.ConfigurationException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.usher.node.cli;
 
 import io.grpc.Status;
-import io.usher.node.cli.client.CallFailedException;
+import io.usher.client.CallFailedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,8 +1,9 @@
 package io.usher.node.cli;
 
-import io.usher.node.cli.client.CallFailedException;
-import io.usher.node.cli.client.Failure;
-import io.usher.node.cli.client.Failure.FieldFault;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
+import io.usher.client.Failure.FieldFault;
+import io.usher.node.cli.option.ConnectionOptions.AddressConverter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -98,7 +99,7 @@ public final class FailureText {
     }
 
     private static String withoutReason(Failure failure) {
-        String server = failure.server().toString();
+        String server = failure.server();
         return switch (failure.code()) {
             case DEADLINE_EXCEEDED -> server + " did not answer in time";
             case UNAVAILABLE ->
@@ -144,6 +145,8 @@ public final class FailureText {
     }
 
     private static boolean beyondLoopback(List<Failure> failures) {
-        return failures.stream().anyMatch(failure -> !failure.server().isLoopback());
+        return failures.stream()
+                .map(failure -> new AddressConverter().convert(failure.server()))
+                .anyMatch(server -> !server.isLoopback());
     }
 }

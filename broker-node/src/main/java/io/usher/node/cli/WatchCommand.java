@@ -1,7 +1,7 @@
 package io.usher.node.cli;
 
+import io.usher.client.WatchCall;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.WatchCall;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.Printer;
@@ -13,11 +13,8 @@ import io.usher.proto.v1.BrokerServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.WatchBrokersRequest;
-import io.usher.proto.v1.WatchBrokersResponse;
 import io.usher.proto.v1.WatchHostsRequest;
-import io.usher.proto.v1.WatchHostsResponse;
 import io.usher.proto.v1.WatchSessionsRequest;
-import io.usher.proto.v1.WatchSessionsResponse;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,10 +66,10 @@ public final class WatchCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             WatchedSessions view = new WatchedSessions(printer);
-            broker.follow(new WatchCall<WatchSessionsRequest, WatchSessionsResponse>(
+            broker.follow(WatchCall.of(
                     SessionServiceGrpc.getWatchSessionsMethod(),
-                    revision -> WatchSessionsRequest.newBuilder()
-                            .setAfterRevision(revision)
+                    WatchSessionsRequest.newBuilder()
+                            .setAfterRevision(beginning.revision())
                             .setUser(shown.filter().user())
                             .setHost(shown.filter().host())
                             .setPool(shown.filter().pool())
@@ -80,9 +77,6 @@ public final class WatchCommand extends CommandGroup {
                             .setState(shown.state())
                             .setClient(shown.client())
                             .build(),
-                    beginning.revision(),
-                    response ->
-                            response.getInitial() ? -1 : response.getHeader().getRevision(),
                     printer.whileRead(view::show)));
             return ExitCode.DONE;
         }
@@ -107,15 +101,12 @@ public final class WatchCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             WatchedHosts view = new WatchedHosts(printer);
-            broker.follow(new WatchCall<WatchHostsRequest, WatchHostsResponse>(
+            broker.follow(WatchCall.of(
                     HostServiceGrpc.getWatchHostsMethod(),
-                    revision -> WatchHostsRequest.newBuilder()
-                            .setAfterRevision(revision)
+                    WatchHostsRequest.newBuilder()
+                            .setAfterRevision(beginning.revision())
                             .setPool(pool.orElse(""))
                             .build(),
-                    beginning.revision(),
-                    response ->
-                            response.getInitial() ? -1 : response.getHeader().getRevision(),
                     printer.whileRead(view::show)));
             return ExitCode.DONE;
         }
@@ -134,14 +125,11 @@ public final class WatchCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             WatchedBrokers view = new WatchedBrokers(printer);
-            broker.follow(new WatchCall<WatchBrokersRequest, WatchBrokersResponse>(
+            broker.follow(WatchCall.of(
                     BrokerServiceGrpc.getWatchBrokersMethod(),
-                    revision -> WatchBrokersRequest.newBuilder()
-                            .setAfterRevision(revision)
+                    WatchBrokersRequest.newBuilder()
+                            .setAfterRevision(beginning.revision())
                             .build(),
-                    beginning.revision(),
-                    response ->
-                            response.getInitial() ? -1 : response.getHeader().getRevision(),
                     printer.whileRead(view::show)));
             return ExitCode.DONE;
         }

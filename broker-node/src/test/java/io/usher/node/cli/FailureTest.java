@@ -9,9 +9,8 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
-import io.usher.node.cli.client.CallFailedException;
-import io.usher.node.cli.client.Failure;
-import io.usher.node.config.Address;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.PemFiles;
 import io.usher.proto.v1.ErrorReason;
@@ -89,13 +88,7 @@ class FailureTest {
     @ValueSource(strings = {"Network closed for unknown reason", "Connection reset"})
     void asksWhetherTheBrokerWantsTls(String message) {
         Failure failure = new Failure(
-                Address.parse("127.0.0.1:7400"),
-                Status.Code.UNAVAILABLE,
-                message,
-                Optional.empty(),
-                Map.of(),
-                List.of(),
-                false);
+                "127.0.0.1:7400", Status.Code.UNAVAILABLE, message, Optional.empty(), Map.of(), List.of(), false);
 
         String text = FailureText.of(
                 new CallFailedException.Details("ListPools", "", List.of(failure), failure, Optional.empty()), false);

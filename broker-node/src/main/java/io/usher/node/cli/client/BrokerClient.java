@@ -1,27 +1,33 @@
 package io.usher.node.cli.client;
 
 import com.google.protobuf.Message;
-import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.usher.client.CallFailedException;
+import io.usher.client.RequestFields;
+import io.usher.client.SiteClient;
+import io.usher.client.WatchCall;
 import io.usher.node.config.Address;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.Objects;
 
-/**
- * The API of a site as one command uses it, whichever of its brokers serves. Every mutation goes out under a request
- * id, so that it can be repeated on any broker without being done twice. For one thread.
- */
+/** The API of a site as one command uses it: with the request id of the user, as a dry run, or of one broker alone. */
 public final class BrokerClient implements AutoCloseable {
     private final ChannelSource source;
     private final CallSettings settings;
-    private final Map<Address, ManagedChannel> channels = new HashMap<>();
+    private final SiteClient client;
 
     public BrokerClient(ChannelSource source, CallSettings settings) {
         this.source = source;
         this.settings = settings;
+        Map<String, Address> servers = new LinkedHashMap<>();
+        settings.servers().forEach(server -> servers.put(server.toString(), server));
+        this.client = SiteClient.to(servers.keySet().toArray(String[]::new))
+                .channels(name -> source.open(Objects.requireNonNull(servers.get(name))))
+                .timeout(settings.timeout())
+                .pause(settings.pause())
+                .build();
     }
 
     public CallSettings settings() {
@@ -42,18 +48,14 @@ public final class BrokerClient implements AutoCloseable {
     /** The same with a time of its own. */
     public <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
         if (!RequestFields.isMutation(request)) {
-            return new Attempts<>(this, method, request, Optional.empty()).run(timeout);
+            return client.call(method, request, timeout);
         }
-        String requestId = RequestFields.requestId(request)
-                .or(settings::requestId)
-                .orElseGet(() -> UUID.randomUUID().toString());
-        if (settings.rehearses()) {
-            // A dry run changes nothing, so its id is never needed again.
-            Q rehearsed = RequestFields.rehearsing(RequestFields.withRequestId(request, requestId));
-            return new Attempts<>(this, method, rehearsed, Optional.empty()).run(timeout);
-        }
-        Q identified = RequestFields.withRequestId(request, requestId);
-        return new Attempts<>(this, method, identified, Optional.of(requestId)).run(timeout);
+        Q identified = settings.requestId()
+                .map(id -> RequestFields.withRequestId(request, id))
+                .orElse(request);
+        return settings.rehearses()
+                ? client.call(method, RequestFields.rehearsing(identified), timeout, new RehearsalCheck())
+                : client.call(method, identified, timeout);
     }
 
     /**
@@ -62,7 +64,7 @@ public final class BrokerClient implements AutoCloseable {
      * @throws CallFailedException if the stream was refused, or no broker served it for the time of a call
      */
     public <Q extends Message, A extends Message> void follow(WatchCall<Q, A> watch) {
-        new Following<>(this, watch).run();
+        client.follow(watch);
     }
 
     /** The same API for mutations that are only tried, in the place of this client. */
@@ -75,13 +77,8 @@ public final class BrokerClient implements AutoCloseable {
         return new BrokerClient(source, settings.only(server));
     }
 
-    ManagedChannel channel(Address server) {
-        return channels.computeIfAbsent(server, source::open);
-    }
-
     @Override
     public void close() {
-        // The command is over: nothing that still runs on a channel is wanted.
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        client.close();
     }
 }

@@ -2,6 +2,8 @@ package io.usher.node.cli.client;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -18,15 +20,19 @@ import io.usher.proto.v1.GetBrokerStatusRequest;
  * Sees to it that a change which is only tried is not carried out. A broker of release 0.1.0 takes no notice of
  * validate_only, but where it removes a broker; in the days of an upgrade there may be some.
  */
-final class RehearsalCheck {
+final class RehearsalCheck implements ClientInterceptor {
 
     /** What a broker supports that knows validate_only everywhere. */
     private static final int FEATURE_LEVEL = 2;
 
-    private RehearsalCheck() {}
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        require(next, options, method);
+        return next.newCall(method, options);
+    }
 
     /** Throws a status when the broker would carry the change out. */
-    static void require(Channel channel, CallOptions options, MethodDescriptor<?, ?> method) {
+    private static void require(Channel channel, CallOptions options, MethodDescriptor<?, ?> method) {
         if (method.getFullMethodName()
                 .equals(BrokerServiceGrpc.getRemoveBrokerMethod().getFullMethodName())) {
             return;

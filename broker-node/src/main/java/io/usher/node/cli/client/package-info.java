@@ -1,4 +1,4 @@
-/** How the command line talks to brokers: which one is asked, when another one is, and what a failure means. */
+/** How the command line talks to brokers, through the client library, and what it remembers of them. */
 @NullMarked
 package io.usher.node.cli.client;
 

@@ -1,11 +1,11 @@
 package io.usher.node.cli.host;
 
+import io.usher.client.WatchCall;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.WatchCommand;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.WatchCall;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
@@ -15,7 +15,6 @@ import io.usher.proto.v1.ListScalingAdviceRequest;
 import io.usher.proto.v1.ListScalingAdviceResponse;
 import io.usher.proto.v1.ScalingServiceGrpc;
 import io.usher.proto.v1.WatchScalingAdviceRequest;
-import io.usher.proto.v1.WatchScalingAdviceResponse;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,15 +84,12 @@ public final class ScalingCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             ScalingTable view = new ScalingTable(printer);
-            broker.follow(new WatchCall<WatchScalingAdviceRequest, WatchScalingAdviceResponse>(
+            broker.follow(WatchCall.of(
                     ScalingServiceGrpc.getWatchScalingAdviceMethod(),
-                    revision -> WatchScalingAdviceRequest.newBuilder()
-                            .setAfterRevision(revision)
+                    WatchScalingAdviceRequest.newBuilder()
+                            .setAfterRevision(beginning.revision())
                             .setPool(filter.pool())
                             .build(),
-                    beginning.revision(),
-                    response ->
-                            response.getInitial() ? -1 : response.getHeader().getRevision(),
                     printer.whileRead(view::show)));
             return ExitCode.DONE;
         }

@@ -1,19 +1,14 @@
 package io.usher.node.cli.option;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
-import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.ManagedChannelRegistry;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.stub.MetadataUtils;
+import io.usher.client.ChannelSettings;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
@@ -21,26 +16,14 @@ import io.usher.node.cli.client.ChannelSource;
 import io.usher.node.config.Address;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.ConnectionThreads;
-import io.usher.node.wire.SiteHeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Connections to brokers, all of one kind: with or without TLS. */
 public final class BrokerChannels implements ChannelSource {
-    /** A page of a thousand sessions with the longest texts stays far below. */
-    private static final int MAXIMUM_ANSWER_BYTES = 16 << 20;
-
-    /** Detects that a watched broker is gone or hangs; brokers permit one each 20 seconds. */
-    private static final long KEEPALIVE_SECONDS = 30;
-
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-
     private final ChannelCredentials credentials;
     private final List<ClientInterceptor> headers;
 
@@ -51,28 +34,18 @@ public final class BrokerChannels implements ChannelSource {
 
     /** The same, with the bearer token on every call that the file holds then. */
     BrokerChannels showing(TokenFile file) {
-        return with(AUTHORIZATION, () -> "Bearer " + file.token());
+        return with(ChannelSettings.token(file::token));
     }
 
     /** The same, with the id of the site on every call. */
     BrokerChannels naming(String site) {
-        return with(SiteHeader.KEY, () -> site);
+        return with(ChannelSettings.site(site));
     }
 
-    private BrokerChannels with(Metadata.Key<String> key, Supplier<String> value) {
+    private BrokerChannels with(ClientInterceptor header) {
         List<ClientInterceptor> more = new ArrayList<>(headers);
-        more.add(new Header(key, value));
+        more.add(header);
         return new BrokerChannels(credentials, more);
-    }
-
-    /** Goes out with every call, as it is at that time. */
-    private record Header(Metadata.Key<String> key, Supplier<String> value) implements ClientInterceptor {
-        @Override
-        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-            Metadata present = new Metadata();
-            present.put(key, value.get());
-            return MetadataUtils.newAttachHeadersInterceptor(present).interceptCall(method, options, next);
-        }
     }
 
     public static BrokerChannels plain() {
@@ -103,12 +76,7 @@ public final class BrokerChannels implements ChannelSource {
 
     @Override
     public ManagedChannel open(Address server) {
-        return builder(server)
-                .maxInboundMessageSize(MAXIMUM_ANSWER_BYTES)
-                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                .userAgent("usher-cli")
-                .intercept(headers)
-                .build();
+        return ChannelSettings.build(builder(server).userAgent("usher-cli"), headers);
     }
 
     /** Only here the contents of the TLS files are looked at. */

@@ -1,9 +1,9 @@
 package io.usher.node.cli.session;
 
+import io.usher.client.WatchCall;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.WatchCall;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -31,7 +31,7 @@ final class QueueWait {
      * Waits.
      *
      * @param begin what was answered first
-     * @throws io.usher.node.cli.client.CallFailedException if the wait ends without an assignment
+     * @throws io.usher.client.CallFailedException if the wait ends without an assignment
      */
     AssignSessionResponse endOf(AssignSessionResponse begin, List<AnswerFormat> formats) {
         tell(begin.getQueueEntry());

@@ -2,12 +2,12 @@ package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FailureText;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
-import io.usher.node.cli.client.Failure;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Result;

@@ -2,9 +2,9 @@ package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
-import io.usher.node.cli.client.Failure;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.SettingsChange.Change;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.usher.node.cli.setup;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.node.cli.client.CallSettings;
 import io.usher.node.cli.option.BrokerChannels;
 import io.usher.node.cli.setup.MachineFolders.Service;

@@ -1,6 +1,7 @@
 package io.usher.node.cli.site;
 
 import com.google.protobuf.Timestamp;
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
@@ -8,7 +9,6 @@ import io.usher.node.cli.FailureText;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.WatchCommand;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.DestructiveCommand;

@@ -1,11 +1,11 @@
 package io.usher.node.cli.site;
 
+import io.usher.client.WatchCall;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.Progress;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.WatchCall;
 import io.usher.proto.v1.Backup;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ReadConsistency;

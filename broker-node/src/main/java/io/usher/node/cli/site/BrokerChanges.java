@@ -1,8 +1,8 @@
 package io.usher.node.cli.site;
 
 import com.google.protobuf.FieldMask;
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.proto.v1.AddBrokerRequest;
 import io.usher.proto.v1.AddBrokerResponse;
 import io.usher.proto.v1.Broker;

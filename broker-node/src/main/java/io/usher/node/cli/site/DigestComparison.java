@@ -1,8 +1,8 @@
 package io.usher.node.cli.site;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.FailureText;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetStateDigestRequest;

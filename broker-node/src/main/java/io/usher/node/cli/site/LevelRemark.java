@@ -1,7 +1,7 @@
 package io.usher.node.cli.site;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetClusterStatusRequest;

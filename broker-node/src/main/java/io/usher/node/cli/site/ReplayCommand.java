@@ -1,11 +1,11 @@
 package io.usher.node.cli.site;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FailureText;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallFailedException;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.ReplayText;

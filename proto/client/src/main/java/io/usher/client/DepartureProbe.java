@@ -1,4 +1,4 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;

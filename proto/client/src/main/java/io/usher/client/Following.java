@@ -1,13 +1,13 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.usher.node.config.Address;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -28,32 +28,36 @@ final class Following<Q extends Message, A extends Message> {
     /** Also a broker that is well needs some time for its first word when it has much to do. */
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
 
-    private final BrokerClient client;
+    private final BrokerRotation brokers;
+    private final List<String> servers;
     private final WatchCall<Q, A> watch;
-    private final Map<Address, Failure> failures = new LinkedHashMap<>();
+    private final Map<String, Failure> failures = new LinkedHashMap<>();
     private long revision;
     private long end;
     private boolean everServed;
     /** Whether the latest stream sent any message. */
     private boolean served;
 
-    Following(BrokerClient client, WatchCall<Q, A> watch) {
-        this.client = client;
+    Following(BrokerRotation brokers, WatchCall<Q, A> watch) {
+        this.brokers = brokers;
+        this.servers = brokers.inOrder();
         this.watch = watch;
         this.revision = watch.afterRevision();
         renewTime();
     }
 
     void run() {
-        List<Address> servers = client.settings().servers();
-        while (true) {
-            for (int i = 0; i < servers.size(); i++) {
-                Address server = servers.get(i);
+        while (!brokers.isClosed()) {
+            for (int i = 0; i < servers.size() && !brokers.isClosed(); i++) {
+                String server = servers.get(i);
                 DepartureProbe probe = new DepartureProbe();
                 try {
                     stream(connected(server, servers.size() - i), probe);
                     return;
                 } catch (StatusRuntimeException e) {
+                    if (brokers.isClosed()) {
+                        return;
+                    }
                     Failure failure = Failure.of(server, e, probe.departed());
                     failures.put(server, failure);
                     boolean isOver = !failure.isTransient() && !isOutOfDate(failure);
@@ -78,8 +82,8 @@ final class Following<Q extends Message, A extends Message> {
      *
      * @param left how many are still to be asked in this round, with this one
      */
-    private ManagedChannel connected(Address server, int left) {
-        ManagedChannel channel = client.channel(server);
+    private ManagedChannel connected(String server, int left) {
+        ManagedChannel channel = brokers.channel(server);
         long now = System.nanoTime();
         long patience = now + Math.max(LEAST_PATIENCE.toNanos(), (end - now) / left);
         ConnectivityState state = channel.getState(true);
@@ -106,12 +110,10 @@ final class Following<Q extends Message, A extends Message> {
 
     private void stream(ManagedChannel channel, DepartureProbe probe) {
         served = false;
-        Iterator<A> messages = ClientCalls.blockingServerStreamingCall(
-                channel,
-                watch.method(),
-                CallOptions.DEFAULT.withStreamTracerFactory(probe),
-                watch.request().apply(revision));
+        // Its cancellation ends the stream also when the sink throws.
+        Context.CancellableContext scope = Context.current().withCancellation();
         try {
+            Iterator<A> messages = open(channel, probe, scope);
             while (messages.hasNext()) {
                 A message = messages.next();
                 served = true;
@@ -120,11 +122,23 @@ final class Following<Q extends Message, A extends Message> {
                 revision = Math.max(revision, watch.progress().applyAsLong(message));
             }
         } finally {
+            scope.close();
             if (served) {
                 // Its broker served until now, however long there was nothing to tell.
                 everServed = true;
                 renewTime();
             }
+        }
+    }
+
+    private Iterator<A> open(ManagedChannel channel, DepartureProbe probe, Context scope) {
+        Q request = watch.request().apply(revision);
+        Context before = scope.attach();
+        try {
+            return ClientCalls.blockingServerStreamingCall(
+                    channel, watch.method(), CallOptions.DEFAULT.withStreamTracerFactory(probe), request);
+        } finally {
+            scope.detach(before);
         }
     }
 
@@ -134,12 +148,11 @@ final class Following<Q extends Message, A extends Message> {
     }
 
     private boolean noneReachable() {
-        return failures.size() == client.settings().servers().size()
-                && failures.values().stream().allMatch(Failure::isUnreachable);
+        return failures.size() == servers.size() && failures.values().stream().allMatch(Failure::isUnreachable);
     }
 
     private void renewTime() {
-        end = System.nanoTime() + client.settings().timeout().toNanos();
+        end = System.nanoTime() + brokers.timeout().toNanos();
     }
 
     private CallFailedException failed(Failure decisive, Throwable cause) {
@@ -154,7 +167,7 @@ final class Following<Q extends Message, A extends Message> {
 
     private void pause() {
         try {
-            TimeUnit.NANOSECONDS.sleep(client.settings().pause().toNanos());
+            TimeUnit.NANOSECONDS.sleep(brokers.pause().toNanos());
         } catch (InterruptedException e) {
             throw interrupted(e);
         }

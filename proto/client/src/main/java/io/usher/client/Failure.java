@@ -1,4 +1,4 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -7,7 +7,6 @@ import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
-import io.usher.node.config.Address;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 /**
  * How one attempt at a call failed.
  *
- * @param server who was asked
+ * @param server the broker that was asked
  * @param code the status
  * @param message the status's own words; empty when it has none
  * @param reason name of an ErrorReason without its prefix, when the broker gave one
@@ -27,7 +26,7 @@ import java.util.TreeMap;
  * @param departed whether the request may have left for the server
  */
 public record Failure(
-        Address server,
+        String server,
         Status.Code code,
         String message,
         Optional<String> reason,
@@ -58,7 +57,7 @@ public record Failure(
     /** A malformed field and what is wrong with it. */
     public record FieldFault(String field, String description) {}
 
-    static Failure of(Address server, StatusRuntimeException exception, boolean departed) {
+    static Failure of(String server, StatusRuntimeException exception, boolean departed) {
         Status status = exception.getStatus();
         Optional<ErrorInfo> info = detail(exception, ErrorInfo.class);
         Optional<String> reason =

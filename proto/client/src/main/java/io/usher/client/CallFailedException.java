@@ -1,9 +1,9 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import java.util.List;
 import java.util.Optional;
 
-/** A call did not succeed on any broker within its time. */
+/** The site refused a call, or no broker served it within its time. */
 public final class CallFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public final class CallFailedException extends RuntimeException {
      *
      * @param method the RPC's own name, such as {@code CreatePool}
      * @param subject name of the object that the request was about; empty when it was about none
-     * @param failures the last failure of each server that was asked, in the order of the servers; never empty
+     * @param failures the last failure of each server that was asked, in the order of asking; never empty
      * @param decisive the failure that ended the call
      * @param openRequest the request id under which the request may have been carried out; empty when it was not
      */
@@ -31,6 +31,11 @@ public final class CallFailedException extends RuntimeException {
                         + details.decisive().message(),
                 cause);
         this.details = details;
+    }
+
+    /** The reason of a refusal, such as {@code NO_SEAT}; empty when no broker gave one. */
+    public Optional<String> reason() {
+        return details.decisive().reason();
     }
 
     public Details details() {

@@ -1,4 +1,4 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Properties of API requests that follow from their field names. */
-final class RequestFields {
+public final class RequestFields {
     private static final String REQUEST_ID = "request_id";
     private static final String VALIDATE_ONLY = "validate_only";
 
@@ -16,22 +16,23 @@ final class RequestFields {
      * Whether the request changes something: then, and only then, it carries a request id. The generated class tells
      * so, too, and making the descriptors of the whole API takes longer than most calls that only read.
      */
-    static boolean isMutation(Message request) {
+    public static boolean isMutation(Message request) {
         return Arrays.stream(request.getClass().getDeclaredMethods())
                 .anyMatch(method -> method.getName().equals("getRequestId"));
     }
 
-    /** The request id that it has already. */
-    static Optional<String> requestId(Message request) {
-        return text(request, REQUEST_ID);
+    /** The request id of a mutation; empty for a read and for a dry run, whose outcome never matters later. */
+    static Optional<String> idOfChange(Message request) {
+        if (!isMutation(request)) {
+            return Optional.empty();
+        }
+        FieldDescriptor dryRun = request.getDescriptorForType().findFieldByName(VALIDATE_ONLY);
+        return dryRun != null && (Boolean) request.getField(dryRun) ? Optional.empty() : text(request, REQUEST_ID);
     }
 
-    /** The same request under a request id. */
-    static <Q extends Message> Q withRequestId(Q request, String requestId) {
-        FieldDescriptor field = request.getDescriptorForType().findFieldByName(REQUEST_ID);
-        @SuppressWarnings("unchecked") // A builder builds the type that made it.
-        Q changed = (Q) request.toBuilder().setField(field, requestId).build();
-        return changed;
+    /** The same mutation under a request id, unless it has one. */
+    public static <Q extends Message> Q withRequestId(Q request, String requestId) {
+        return text(request, REQUEST_ID).isPresent() ? request : with(request, REQUEST_ID, requestId);
     }
 
     /**
@@ -39,15 +40,27 @@ final class RequestFields {
      *
      * @throws IllegalArgumentException if the request has no such field, since brokers would carry it out
      */
-    static <Q extends Message> Q rehearsing(Q request) {
-        FieldDescriptor field = request.getDescriptorForType().findFieldByName(VALIDATE_ONLY);
-        if (field == null) {
-            throw new IllegalArgumentException(
-                    request.getDescriptorForType().getName() + " cannot be tried without effect");
-        }
+    public static <Q extends Message> Q rehearsing(Q request) {
+        return with(request, VALIDATE_ONLY, true);
+    }
+
+    static <Q extends Message> Q with(Q request, String name, Object value) {
         @SuppressWarnings("unchecked") // A builder builds the type that made it.
-        Q changed = (Q) request.toBuilder().setField(field, true).build();
+        Q changed =
+                (Q) request.toBuilder().setField(field(request, name), value).build();
         return changed;
+    }
+
+    static Object get(Message message, String name) {
+        return message.getField(field(message, name));
+    }
+
+    private static FieldDescriptor field(Message message, String name) {
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName(name);
+        if (field == null) {
+            throw new IllegalArgumentException(message.getDescriptorForType().getName() + " has no field " + name);
+        }
+        return field;
     }
 
     /** What the request is about, for error texts: {@code pools/office}, {@code pools} or nothing. */

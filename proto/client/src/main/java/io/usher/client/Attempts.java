@@ -1,12 +1,13 @@
-package io.usher.node.cli.client;
+package io.usher.client;
 
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.usher.node.config.Address;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,21 +27,23 @@ final class Attempts<Q extends Message, A extends Message> {
     /** An attempt that its deadline cuts short would only make the outcome unknown that is known now. */
     private static final Duration LEAST_ATTEMPT = Duration.ofMillis(250);
 
-    private final BrokerClient client;
+    private final BrokerRotation brokers;
     private final MethodDescriptor<Q, A> method;
     private final Q request;
+    private final List<ClientInterceptor> interceptors;
     private final Optional<String> requestId;
-    private final List<Address> servers;
-    private final Map<Address, Failure> failures = new LinkedHashMap<>();
+    private final List<String> servers;
+    private final Map<String, Failure> failures = new LinkedHashMap<>();
     private boolean open;
     private long end;
 
-    Attempts(BrokerClient client, MethodDescriptor<Q, A> method, Q request, Optional<String> requestId) {
-        this.client = client;
+    Attempts(BrokerRotation brokers, MethodDescriptor<Q, A> method, Q request, List<ClientInterceptor> interceptors) {
+        this.brokers = brokers;
         this.method = method;
         this.request = request;
-        this.requestId = requestId;
-        this.servers = client.settings().servers();
+        this.interceptors = interceptors;
+        this.requestId = RequestFields.idOfChange(request);
+        this.servers = brokers.inOrder();
     }
 
     A run(Duration timeout) {
@@ -60,7 +63,7 @@ final class Attempts<Q extends Message, A extends Message> {
                     }
                 }
             }
-            pause(client.settings().pause());
+            pause(brokers.pause());
         }
     }
 
@@ -68,28 +71,25 @@ final class Attempts<Q extends Message, A extends Message> {
     private boolean isPointless() {
         boolean noneReachable = !open && failures.values().stream().allMatch(Failure::isUnreachable);
         return noneReachable
-                || remainingNanos()
-                        <= client.settings().pause().plus(LEAST_ATTEMPT).toNanos();
+                || remainingNanos() <= brokers.pause().plus(LEAST_ATTEMPT).toNanos();
     }
 
     /** What this program needs for itself, seconds for TLS on a busy machine, is taken from no broker's time. */
-    private Channel open(Address server) {
+    private Channel open(String server) {
         long started = System.nanoTime();
-        Channel channel = client.channel(server);
+        Channel channel = brokers.channel(server);
         end += System.nanoTime() - started;
-        return channel;
+        return ClientInterceptors.intercept(channel, interceptors);
     }
 
-    private A ask(Channel channel, Address server, long nanos, DepartureProbe probe) {
+    private A ask(Channel channel, String server, long nanos, DepartureProbe probe) {
         CallOptions options = CallOptions.DEFAULT
                 .withDeadlineAfter(nanos, TimeUnit.NANOSECONDS)
                 .withStreamTracerFactory(probe);
-        if (client.settings().rehearses() && RequestFields.isMutation(request)) {
-            RehearsalCheck.require(channel, options, method);
-        }
         long started = System.nanoTime();
         A answer = ClientCalls.blockingUnaryCall(channel, method, options, request);
         LOG.info("{} answered {} in {} ms", server, method.getBareMethodName(), millisSince(started));
+        brokers.answered(server);
         return answer;
     }
 
@@ -103,7 +103,10 @@ final class Attempts<Q extends Message, A extends Message> {
                 failure.reason().map(reason -> reason + " ").orElse(""),
                 failure.message());
         open = requestId.isPresent() && (failure.isOutcomeUnknown() || (open && !failure.isDecided()));
-        if (!failure.isTransient()) {
+        if (failure.isDecided()) {
+            brokers.answered(failure.server());
+        }
+        if (!failure.isTransient() || brokers.isClosed()) {
             throw failed(failure, exception);
         }
     }
