@@ -38,6 +38,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <jackson.version>2.22.4</jackson.version>
     <nimbus.version>10.10</nimbus.version>
+    <jna.version>5.18.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.5.38</logback.version>
     <!-- Libraries of our libraries: one version each where those disagree. -->
@@ -225,6 +226,11 @@
         <artifactId>AmazonCorrettoCryptoProvider</artifactId>
         <version>${corretto-crypto.version}</version>
         <classifier>${native.classifier}</classifier>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

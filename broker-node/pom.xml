@@ -183,6 +183,11 @@
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <classifier>${native.classifier}</classifier>
     </dependency>
+    <!-- Lets agents call PAM and the C library's account functions, which Java 17 cannot do by itself. -->
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
+    </dependency>
     <!-- Last in the class path, since only gateways load them. The portal: HTTP, WebSocket, cookies, compression. -->
     <dependency>
       <groupId>io.vertx</groupId>

@@ -42,11 +42,12 @@ mount_own_tmp() {
 start_session_host() {
   local file
   # The machine's own account files stay as they are: these are copies with the lab's users in them.
-  for file in passwd group shadow gshadow xrdp; do
+  for file in passwd group shadow gshadow pam.d xrdp; do
     mount --bind "$directory/etc/$file" "/etc/$file"
   done
   mount --bind "$directory/log" /var/log
-  mkdir -p /run/xrdp
+  mkdir -p /run/xrdp /run/usher-agent
+  mount -t tmpfs -o mode=700,size=8m tmpfs /run/usher-agent
   mount -t tmpfs -o mode=755,size=16m tmpfs /run/xrdp
   mkdir -m 3777 /run/xrdp/sockdir
   xrdp-sesman --nodaemon >"$directory/log/sesman.out" 2>&1 </dev/null &

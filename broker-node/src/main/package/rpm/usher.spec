@@ -66,6 +66,10 @@ if [ "$1" -eq 0 ]; then
     systemctl disable --now usher-broker.service usher-agent.service usher-gateway.service
   fi
   rm -f /usr/lib/usher/lib/usher.jsa
+  # The rule that 'usher host join' added names a program of this package.
+  if [ -f /etc/pam.d/xrdp-sesman ]; then
+    sed -i --follow-symlinks '\|^auth .* /usr/lib/usher/lib/check-one-time-password$|d' /etc/pam.d/xrdp-sesman
+  fi
 fi
 
 %postun

@@ -1,22 +1,20 @@
 package io.usher.node.agent;
 
-import com.google.rpc.Status;
-import io.grpc.protobuf.StatusProto;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.agent.lease.HostLease;
 import io.usher.node.agent.load.LoadSource;
+import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
-import io.usher.node.ticket.BrokerKey;
 import io.usher.node.ticket.HostKey;
 import io.usher.node.ticket.TicketVerifier;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
-import java.security.PublicKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,8 +66,18 @@ public final class Agent implements AutoCloseable {
      * @param load measures the load of the host
      * @param clock measures the lease
      * @param connections to brokers
+     * @param logons answers the questions of portals; empty for a host that answers none
      */
-    public record Parts(SessionSource sessions, LoadSource load, BootClock clock, BrokerConnections connections) {}
+    public record Parts(
+            SessionSource sessions,
+            LoadSource load,
+            BootClock clock,
+            BrokerConnections connections,
+            Optional<LogonAnswers> logons) {
+        public Parts(SessionSource sessions, LoadSource load, BootClock clock, BrokerConnections connections) {
+            this(sessions, load, clock, connections, Optional.empty());
+        }
+    }
 
     /** Creates an agent that has not started. Several agents may share the threads. */
     public Agent(AgentSettings settings, Parts parts, AgentThreads threads) {
@@ -77,7 +85,7 @@ public final class Agent implements AutoCloseable {
         this.parts = parts;
         this.threads = threads;
         HostKey key = HostKey.generate();
-        this.registration = RegistrationMessage.of(settings.host(), key, parts.sessions());
+        this.registration = RegistrationMessage.of(settings.host(), key, parts);
         this.loop = new AgentLoop(threads, this::failed);
         this.lease = new HostLease(parts.clock());
         this.verifier = new TicketVerifier(settings.host().id(), key);
@@ -192,14 +200,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void lost(String broker, Throwable cause) {
-        lost(broker, cause, refusal(cause).isPresent() ? Backoff::afterBusy : Backoff::afterGone);
-    }
-
-    /** Whether the broker itself sent the error. Its errors have details; those of a connection have none. */
-    private static Optional<String> refusal(Throwable cause) {
-        return Optional.ofNullable(StatusProto.fromThrowable(cause))
-                .filter(status -> status.getDetailsCount() > 0)
-                .map(Status::getMessage);
+        lost(broker, cause, BrokerLink.refusal(cause).isPresent() ? Backoff::afterBusy : Backoff::afterGone);
     }
 
     private void lost(String broker, Throwable cause, Function<Backoff, Duration> next) {
@@ -207,7 +208,7 @@ public final class Agent implements AutoCloseable {
             return; // The next attempt is already scheduled.
         }
         Duration wait = next.apply(backoff);
-        refusal(cause)
+        BrokerLink.refusal(cause)
                 .ifPresentOrElse(
                         why -> LOG.warn(
                                 "host={} was refused by broker={}, next attempt in {} ms: {}",
@@ -244,16 +245,23 @@ public final class Agent implements AutoCloseable {
             case INVENTORY_TAKEN -> inventories.answered(message.getInventoryTaken());
             case ORDERS_WAITING -> inventories.due();
             case TICKET_KEYS -> {
-                verifier.trust(keys(message.getTicketKeys()));
+                verifier.trust(BrokerLink.keys(message.getTicketKeys()));
                 redemptions.decideAboutEarlyTickets();
             }
             case BROKERS -> brokers.learn(message.getBrokers());
             case USER_NAMES -> presence.name(SiteNames.of(message.getUserNames()));
             case REGISTER_AGAIN -> registerAgain(message.getRegisterAgain());
+            case QUESTION -> link.ifPresent(asking -> answer(message.getQuestion(), asking));
             case MESSAGE_NOT_SET ->
                 LOG.warn("a broker sent a message that this agent does not know; upgrade the agent");
         }
         step();
+    }
+
+    private void answer(ConnectResponse.Question question, BrokerLink asking) {
+        Optional<UserName> owner =
+                presence.desktopOwner(question.getPrepareLogon().getSession());
+        parts.logons().ifPresent(logons -> asking.answerWith(logons.answer(question, presence.names(), owner)));
     }
 
     private void registered(ConnectResponse.Registered registered) {
@@ -265,7 +273,7 @@ public final class Agent implements AutoCloseable {
             inventories.registeredAnew();
         }
         verifier.registered(now);
-        if (verifier.trust(keys(registered.getTicketKeys()))) {
+        if (verifier.trust(BrokerLink.keys(registered.getTicketKeys()))) {
             beginWithAnotherSite();
         }
         redemptions.decideAboutEarlyTickets();
@@ -298,12 +306,6 @@ public final class Agent implements AutoCloseable {
                 settings.host().id());
         lease.end();
         inventories.registeredAnew();
-    }
-
-    private static List<PublicKey> keys(ConnectResponse.TicketKeys keys) {
-        return keys.getKeysList().stream()
-                .map(key -> BrokerKey.decodePublicKey(key.toByteArray()))
-                .toList();
     }
 
     private void registerAgain(ConnectResponse.RegisterAgain why) {

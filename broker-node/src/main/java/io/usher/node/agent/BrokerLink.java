@@ -1,12 +1,18 @@
 package io.usher.node.agent;
 
+import com.google.rpc.Status;
 import io.grpc.ManagedChannel;
+import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.usher.node.ticket.BrokerKey;
 import io.usher.proto.v1.AgentServiceGrpc;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
+import java.security.PublicKey;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +45,26 @@ final class BrokerLink {
         if (!isOver) {
             stream.ifPresent(open -> open.onNext(message));
         }
+    }
+
+    /** Sends an answer when it is ready. Only this stream knows its question, so it is dropped with the stream. */
+    void answerWith(CompletionStage<ConnectRequest.Answer> answer) {
+        var unused = answer.thenAcceptAsync(
+                ready -> send(ConnectRequest.newBuilder().setAnswer(ready).build()), loop);
+    }
+
+    /** Whether the broker itself sent the error. Its errors have details; those of a connection have none. */
+    static Optional<String> refusal(Throwable cause) {
+        return Optional.ofNullable(StatusProto.fromThrowable(cause))
+                .filter(status -> status.getDetailsCount() > 0)
+                .map(Status::getMessage);
+    }
+
+    /** Reads the keys that verify tickets. */
+    static List<PublicKey> keys(ConnectResponse.TicketKeys keys) {
+        return keys.getKeysList().stream()
+                .map(key -> BrokerKey.decodePublicKey(key.toByteArray()))
+                .toList();
     }
 
     /** Ends the stream; no further messages are passed on. */

@@ -2,6 +2,7 @@ package io.usher.node.agent;
 
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.ticket.Fingerprint;
@@ -64,6 +65,21 @@ final class Presence {
     /** Sets the site's rule on which names mean the same user. */
     void name(NameForm told) {
         names = told;
+    }
+
+    NameForm names() {
+        return names;
+    }
+
+    /** Returns the host's name of the user whose desktop belongs to sessions/{session}, if it has one already. */
+    Optional<UserName> desktopOwner(String session) {
+        return observed.stream()
+                .flatMap(List::stream)
+                .filter(desktop -> Optional.ofNullable(sessionOfKey.get(desktop.key()))
+                        .filter(id -> AgentResourceNames.session(id).equals(session))
+                        .isPresent())
+                .map(ObservedSession::user)
+                .findFirst();
     }
 
     /** Records an admitted user, whose desktop may exist already if the brokers' answer came late. */

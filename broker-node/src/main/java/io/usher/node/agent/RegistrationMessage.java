@@ -1,5 +1,6 @@
 package io.usher.node.agent;
 
+import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.ticket.HostKey;
 import io.usher.proto.v1.ConnectRequest;
@@ -19,7 +20,7 @@ final class RegistrationMessage {
     }
 
     /** Creates the message of an agent that starts: its key distinguishes it from every other agent of the host. */
-    static RegistrationMessage of(AgentSettings.ProposedHost host, HostKey key, SessionSource sessions) {
+    static RegistrationMessage of(AgentSettings.ProposedHost host, HostKey key, Agent.Parts parts) {
         return new RegistrationMessage(
                 ConnectRequest.Register.newBuilder()
                         .setHostId(host.id().value())
@@ -28,8 +29,12 @@ final class RegistrationMessage {
                         .setEndpoint(host.endpoint())
                         .setWeight(host.weight())
                         .setMaxSessions(host.maxSessions())
+                        .setPreparesLogons(parts.logons().isPresent())
+                        .setChecksPasswords(parts.logons()
+                                .filter(LogonAnswers::checksPasswords)
+                                .isPresent())
                         .build(),
-                sessions);
+                parts.sessions());
     }
 
     /** Returns the message to send now. */

@@ -13,6 +13,8 @@ import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentNotices;
+import io.usher.node.api.agent.LocalAgents;
+import io.usher.node.api.agent.LogonGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
@@ -44,6 +46,8 @@ import io.usher.node.peer.MembershipService;
 import io.usher.node.peer.PeerChannels;
 import io.usher.node.peer.PeerServer;
 import io.usher.node.peer.PeerStatuses;
+import io.usher.node.peer.QuestionLink;
+import io.usher.node.peer.QuestionService;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.primary.Newcomers;
 import io.usher.node.primary.PingSchedule;
@@ -63,6 +67,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,14 +107,14 @@ final class BrokerServices {
         Calls calls = new Calls(parts.replication(), headers(), settings.api());
         WatchStreams watches = new WatchStreams(calls, parts.feed(), threads.wakeups());
         Tickets tickets = new Tickets(parts.key(), threads.signing());
-        AgentGrpc agents = agents(calls);
+        AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
+        AgentGrpc agents = agents(calls, notices);
         PeerStatuses others = others();
         ClusterGrpc cluster = cluster(calls, others);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
-        ServiceGate gate = new ServiceGate(
-                new BrokerId(parts.config().brokerId()), agents::stop, List.of(watches::stop, waiting::stop));
+        ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
         BrokersAndSite brokers = brokers(calls, watches, others);
-        serveBrokers(cluster, brokers);
+        serveBrokers(cluster, brokers, new LocalAgents(calls, notices));
         SiteServices services = new SiteServices(
                 new SiteId(parts.config().siteId()),
                 new Health(),
@@ -124,11 +129,11 @@ final class BrokerServices {
                                 new SessionGrpc(calls, tickets, watches),
                                 new QueueGrpc(calls, waiting),
                                 open.add(new WhatIfGrpc(calls)),
-                                open.add(new ReplayGrpc(
-                                        calls, parts.replication().recordedLog())),
+                                replay(calls),
                                 open.add(new BackupGrpc(calls)),
                                 cluster,
                                 enrollment(calls),
+                                logons(calls, notices),
                                 agents)));
         ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
         // Closed before the server, which waits for its calls: streams do not end by themselves.
@@ -150,8 +155,19 @@ final class BrokerServices {
         }
     }
 
-    private AgentGrpc agents(Calls calls) {
-        AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
+    private LogonGrpc logons(Calls calls, AgentNotices notices) {
+        LocalAgents local = new LocalAgents(calls, notices);
+        return new LogonGrpc(
+                calls,
+                () -> Stream.concat(
+                                Stream.of(local),
+                                parts.replication().members().all().stream()
+                                        .filter(peer -> !peer.id().equals(self()))
+                                        .map(peer -> new QuestionLink(peer, parts.channels())))
+                        .toList());
+    }
+
+    private AgentGrpc agents(Calls calls, AgentNotices notices) {
         PingSchedule schedule = new PingSchedule(parts.config().pingInterval());
         return new AgentGrpc(calls, new AgentGrpc.Collaborators(parts.pings(), schedule, notices));
     }
@@ -188,12 +204,20 @@ final class BrokerServices {
         return authorities.isPresent() ? ReloadedTls.trust(authorities.get())::isRevoked : session -> false;
     }
 
+    private BrokerId self() {
+        return new BrokerId(parts.config().brokerId());
+    }
+
+    private ReplayGrpc replay(Calls calls) {
+        return open.add(new ReplayGrpc(calls, parts.replication().recordedLog()));
+    }
+
     private Headers headers() {
-        return new Headers(new BrokerId(parts.config().brokerId()), parts.replication()::term);
+        return new Headers(self(), parts.replication()::term);
     }
 
     /** Serves other brokers in the same way as clients, except that a call of another broker is not forwarded again. */
-    private void serveBrokers(ClusterGrpc cluster, BrokersAndSite services) throws IOException {
+    private void serveBrokers(ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents) throws IOException {
         Newcomers newcomers = services.newcomers();
         MembershipService members = new MembershipService(
                 new SiteId(parts.config().siteId()),
@@ -210,6 +234,7 @@ final class BrokerServices {
                         services.forPeers(),
                         services.siteForPeers(),
                         members,
+                        new QuestionService(agents),
                         new AuthorityService(tlsDirectory(), threads.disk()))));
         tlsDirectory()
                 .map(directory -> new CertificateKeeper(

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param source where it learns of sessions
  * @param counters counters of the administrator's own; empty for none
  * @param endOutsideLease whether all sessions end when the host's lease has run out
+ * @param logon what it does for portals
  * @param logLevel how much is logged
  */
 public record AgentConfig(
@@ -27,6 +28,7 @@ public record AgentConfig(
         Source source,
         Optional<OwnCounters> counters,
         boolean endOutsideLease,
+        Logon logon,
         LogThreshold logLevel) {
     public AgentConfig {
         brokers = List.copyOf(brokers);
@@ -60,6 +62,14 @@ public record AgentConfig(
      * @param interval how often it is run
      */
     public record OwnCounters(List<String> program, Duration interval) {}
+
+    /**
+     * What the agent does for portals.
+     *
+     * @param checksPasswords whether it checks passwords
+     * @param pamService the PAM service that checks them
+     */
+    public record Logon(boolean checksPasswords, String pamService) {}
 
     /** Where the agent learns of sessions. */
     public sealed interface Source {

@@ -62,6 +62,8 @@ public final class AgentConfiguration implements Configuration<AgentConfig> {
                         .map(program ->
                                 new AgentConfig.OwnCounters(program, settings.get(AgentOptions.COUNTERS_INTERVAL))),
                 settings.get(AgentOptions.END_OUTSIDE_LEASE),
+                new AgentConfig.Logon(
+                        settings.get(AgentOptions.CHECK_PASSWORDS), settings.get(AgentOptions.PAM_SERVICE)),
                 settings.get(AgentOptions.LOG_LEVEL));
     }
 

@@ -155,6 +155,18 @@ final class AgentOptions {
             "has at most one running session while a host is cut off. It has no effect while the agent",
             "is down: let a supervisor restart the agent at once.");
 
+    static final Option<Boolean> CHECK_PASSWORDS = Option.usually(
+            "logon.check-passwords",
+            OptionTypes.BOOLEAN,
+            true,
+            "Whether this host checks the passwords of people who sign in at a portal with their host",
+            "account. It sees those passwords, and the portal trusts its verdict.");
+    static final Option<String> PAM_SERVICE = Option.usually(
+            "logon.pam-service",
+            OptionTypes.IDENTIFIER_TEXT,
+            "xrdp-sesman",
+            "The file in /etc/pam.d that checks those passwords: that of the session host.");
+
     static final Option<LogThreshold> LOG_LEVEL = Option.usually(
             "log.level",
             OptionTypes.LOG_LEVEL,
@@ -188,6 +200,8 @@ final class AgentOptions {
             COUNTERS_PROGRAM,
             COUNTERS_INTERVAL,
             END_OUTSIDE_LEASE,
+            CHECK_PASSWORDS,
+            PAM_SERVICE,
             LOG_LEVEL);
 
     private AgentOptions() {}

@@ -11,6 +11,8 @@ import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
 import io.usher.node.agent.load.ProgramCounters;
+import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.session.ExternalSessionSource;
 import io.usher.node.agent.session.LogindSessionSource;
 import io.usher.node.agent.session.SessionSource;
@@ -90,7 +92,8 @@ public final class AgentProcess implements AutoCloseable {
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
-            Agent.Parts parts = new Agent.Parts(sessions(config, clock), load, clock, connections);
+            Agent.Parts parts = new Agent.Parts(
+                    sessions(config, clock), load, clock, connections, Optional.of(logons(config, clock)));
             Agent agent = new Agent(settings(config), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
@@ -159,6 +162,17 @@ public final class AgentProcess implements AutoCloseable {
                 config.tls()
                         .filter(ClientTls::isRenewed)
                         .map(tls -> tls.authorities().resolveSibling(BROKERS)));
+    }
+
+    private static LogonAnswers logons(AgentConfig config, BootClock clock) {
+        Address server = config.door()
+                .map(AgentConfig.Door::sessionHost)
+                .orElse(config.host().endpoint());
+        return LogonAnswers.ofThisMachine(
+                new SessionHostCertificate(server.host(), server.port(), clock),
+                Optional.of(config.logon().pamService())
+                        .filter(service -> config.logon().checksPasswords()),
+                clock);
     }
 
     private static List<String> brokers(AgentConfig config) {

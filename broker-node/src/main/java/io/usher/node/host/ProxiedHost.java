@@ -7,6 +7,8 @@ import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.Entry;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.agent.load.UnknownLoadSource;
+import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.session.ProxiedSessions;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.Admission;
@@ -76,9 +78,17 @@ final class ProxiedHost implements AutoCloseable {
                 new AgentSettings.ProposedHost(listed.id(), listed.pool(), surroundings.endpoint(), 0, 0),
                 surroundings.brokers(),
                 TIMING);
+        Address server = Address.parse(listed.address());
+        LogonAnswers logons = LogonAnswers.withoutAccounts(
+                new SessionHostCertificate(server.host(), server.port(), surroundings.clock()));
         this.agent = new Agent(
                 settings,
-                new Agent.Parts(sessions, new UnknownLoadSource(), surroundings.clock(), surroundings.connections()),
+                new Agent.Parts(
+                        sessions,
+                        new UnknownLoadSource(),
+                        surroundings.clock(),
+                        surroundings.connections(),
+                        Optional.of(logons)),
                 surroundings.threads());
         this.router = new HostRouter(resolved(listed), new Entrance(), PATIENCE);
     }

@@ -131,6 +131,7 @@ class CommandTranscriptTest {
     private List<String> steady(String text, SampleBroker broker) {
         return text.replace(folder.toString(), FOLDER)
                 .replaceAll(broker.address() + "|" + broker.neighbours(), "127.0.0.1:40000")
+                .replaceAll("expose_authtok .*/", "expose_authtok /usr/lib/usher/lib/")
                 .replaceAll("[0-9a-f]{64}", "(digest)")
                 .replaceAll("[A-Za-z0-9+/]{43}=", "(digest)")
                 .replaceAll("usher_[A-Za-z0-9_-]{100,}", "(join token)")

@@ -77,6 +77,7 @@ public final class DesktopLab implements AutoCloseable {
         Path home = directory.resolve(name);
         HostFiles files =
                 HostFiles.create(home, users, DesktopHost.SESSION_PORT, COLOURS.get((number - 1) % COLOURS.size()));
+        files.takeOneTimePasswords(sourceTree);
         setUp.accept(files);
         LabMachine machine = LabMachine.start(sourceTree, "host", name, home, files.log("machine.out"));
         DesktopHost host = new DesktopHost(name, NETWORK + (10 + number), files, machine);

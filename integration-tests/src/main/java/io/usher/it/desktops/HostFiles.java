@@ -1,5 +1,6 @@
 package io.usher.it.desktops;
 
+import io.usher.node.agent.logon.PamRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The private files of a host of the lab: accounts, xrdp's configuration, logs, homes. */
+/** The private files of a host of the lab: accounts, PAM's and xrdp's configuration, logs, homes. */
 final class HostFiles {
     private static final Path ACCOUNTS = Path.of("/etc");
     private static final List<String> ACCOUNT_FILES = List.of("passwd", "group", "shadow", "gshadow");
@@ -49,6 +50,19 @@ final class HostFiles {
             throw new UncheckedIOException("cannot write the files of a host into " + directory, e);
         }
         return files;
+    }
+
+    /** Gives the host its own PAM files, in which xrdp takes one-time passwords, as after {@code usher host join}. */
+    void takeOneTimePasswords(Path sourceTree) {
+        LabCommand.run(List.of(
+                "cp", "--archive", "--dereference", "/etc/pam.d", etc("pam.d").toString()));
+        Path rules = etc("pam.d").resolve(PamRule.SERVICE);
+        Path program = sourceTree.resolve("broker-node/src/main/dist/lib").resolve(PamRule.PROGRAM);
+        try {
+            Files.writeString(rules, PamRule.of(program) + "\n" + Files.readString(rules));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot change " + rules, e);
+        }
     }
 
     Path directory() {

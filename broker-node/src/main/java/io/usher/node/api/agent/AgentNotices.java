@@ -20,6 +20,7 @@ import io.usher.proto.v1.ConnectResponse;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -67,6 +68,13 @@ public final class AgentNotices implements AutoCloseable {
 
     void leave(HostId host, AgentStream stream) {
         streams.remove(host, stream);
+    }
+
+    /** Returns the questions to a host's agent, if it is connected to this broker. */
+    Optional<OpenQuestions> questionsTo(HostId host) {
+        return Optional.ofNullable(streams.get(host))
+                .map(AgentStream::questions)
+                .filter(OpenQuestions::isLive);
     }
 
     private Subscription subscribe() {

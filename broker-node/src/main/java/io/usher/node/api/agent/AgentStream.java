@@ -66,6 +66,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
     private final AgentGrpc.Collaborators agents;
     private final AgentTakeover takeover;
     private final Caller caller = Caller.current();
+    private final OpenQuestions questions = new OpenQuestions(this::send);
 
     private volatile Optional<HostId> host = Optional.empty();
     private volatile Optional<Life> life = Optional.empty();
@@ -180,17 +181,23 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             ended = true;
         }
         host.ifPresent(id -> agents.notices().leave(id, this));
+        questions.end();
+    }
+
+    OpenQuestions questions() {
+        return questions;
     }
 
     private CompletionStage<Void> handle(ConnectRequest message) {
+        questions.heard(message);
         if (message.getMessageCase() == MessageCase.REGISTER) {
             return register(message.getRegister());
         }
         if (host.isEmpty()) {
             throw InvalidFieldsException.of("message", "must be register at first, found " + message.getMessageCase());
         }
-        if (life.isEmpty()) {
-            // Sent before the agent received the request to register again.
+        if (life.isEmpty() || message.hasAnswer()) {
+            // An answer needs no reply; the rest was sent before the agent received the request to register again.
             return CompletableFuture.completedFuture(null);
         }
         return switch (message.getMessageCase()) {
@@ -275,6 +282,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             }
         }
         send(ConnectResponse.newBuilder().setRegistered(registered.answer()).build());
+        questions.begin(registered.answer());
         LOG.info("host {} registered, incarnation={}", begun.host(), begun.incarnation());
         return tellNewsSince(registered.answer());
     }

@@ -69,6 +69,7 @@ final class ErrorTable {
 
     private static void access() {
         JoinErrors.rows().forEach(ErrorTable::put);
+        LogonErrors.rows().forEach(ErrorTable::put);
         row(
                 "PERMISSION_DENIED",
                 Code.PERMISSION_DENIED,

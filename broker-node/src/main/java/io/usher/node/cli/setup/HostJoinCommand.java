@@ -53,6 +53,7 @@ public final class HostJoinCommand extends JoinCommand {
         return new SetupPlan(List.of(
                 new JoinSite(folders, Service.AGENT, token, new Newcomer(id, List.of(), pool), written),
                 xrdp.moveAway(),
+                XrdpPamFile.of(folders).addRule(),
                 new StartService(
                         new MachineService(Service.AGENT, folders, programs()),
                         "the site knows this host",

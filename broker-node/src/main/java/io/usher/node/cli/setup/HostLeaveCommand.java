@@ -39,6 +39,7 @@ public final class HostLeaveCommand extends SetupCommand {
         return new SetupPlan(List.of(
                 new StoppedService(new MachineService(Service.AGENT, folders(), programs())),
                 new XrdpFiles(folders(), programs()).moveBack(),
+                XrdpPamFile.of(folders()).removeRule(),
                 new RemovedHost(host),
                 new SetAside(configuration),
                 new SetAside(folders().certificates(Service.AGENT))));

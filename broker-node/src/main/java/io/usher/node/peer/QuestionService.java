@@ -1,0 +1,51 @@
+package io.usher.node.peer;
+
+import io.grpc.stub.StreamObserver;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.security.UserName;
+import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.agent.BrokerAgents.PasswordHosts;
+import io.usher.proto.internal.v1.AskAgentRequest;
+import io.usher.proto.internal.v1.AskAgentResponse;
+import io.usher.proto.internal.v1.FindPasswordHostsRequest;
+import io.usher.proto.internal.v1.FindPasswordHostsResponse;
+import io.usher.proto.internal.v1.QuestionServiceGrpc;
+
+/** Lets other brokers ask the agents whose streams end here. */
+public final class QuestionService extends QuestionServiceGrpc.QuestionServiceImplBase {
+
+    private final BrokerAgents agents;
+
+    public QuestionService(BrokerAgents agents) {
+        this.agents = agents;
+    }
+
+    @Override
+    public void findPasswordHosts(
+            FindPasswordHostsRequest request, StreamObserver<FindPasswordHostsResponse> observer) {
+        agents.find(new UserName(request.getUser()))
+                .thenApply(pools -> FindPasswordHostsResponse.newBuilder()
+                        .addAllPools(
+                                pools.stream().map(QuestionService::toProto).toList())
+                        .build())
+                .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
+    }
+
+    private static FindPasswordHostsResponse.Pool toProto(PasswordHosts found) {
+        return FindPasswordHostsResponse.Pool.newBuilder()
+                .setPool(found.pool().value())
+                .setHosts(found.hosts())
+                .setConnected(found.connected())
+                .setHost(found.host().map(HostId::value).orElse(""))
+                .build();
+    }
+
+    @Override
+    public void askAgent(AskAgentRequest request, StreamObserver<AskAgentResponse> observer) {
+        agents.ask(new HostId(request.getHost()), request.getQuestion())
+                .thenApply(answer -> answer.map(told ->
+                                AskAgentResponse.newBuilder().setAnswer(told).build())
+                        .orElse(AskAgentResponse.getDefaultInstance()))
+                .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
+    }
+}
