@@ -29,6 +29,7 @@ import io.usher.core.model.resource.RouteKind;
 import io.usher.core.model.schedule.ScheduleAction;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.Role;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.LimitKind;
@@ -162,6 +163,7 @@ class CompletenessTest {
                         DeliveryState.class,
                         Role.class,
                         JoinPurpose.class,
+                        SignInMethod.class,
                         ResourceKind.class,
                         ResourceState.class,
                         CriterionKind.class,

@@ -46,6 +46,9 @@ public sealed interface Answer extends Reply {
     /** The join token after the command. */
     record JoinTokenAnswer(JoinToken token) implements Answer {}
 
+    /** A user was signed out. */
+    record UserSignedOut(int signIns) implements Answer {}
+
     /** The pool after the command. */
     record PoolAnswer(Pool pool) implements Answer {}
 

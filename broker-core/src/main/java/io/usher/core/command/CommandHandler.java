@@ -91,6 +91,8 @@ public interface CommandHandler<R> {
 
     R handle(RunScheduleStep command);
 
+    R handle(SignInCommand command);
+
     R handle(StandIn command);
 
     R handle(UpdateBroker command);

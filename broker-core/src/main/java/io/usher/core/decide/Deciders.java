@@ -46,6 +46,7 @@ import io.usher.core.command.ReviewScaling;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.command.RunScheduleStep;
+import io.usher.core.command.SignInCommand;
 import io.usher.core.command.StandIn;
 import io.usher.core.command.UpdateBroker;
 import io.usher.core.command.UpdateFolder;
@@ -212,6 +213,11 @@ public final class Deciders implements CommandHandler<Ruling> {
     @Override
     public Ruling handle(JoinTokenCommand command) {
         return new JoinTokenDecider(view, context).decide(command);
+    }
+
+    @Override
+    public Ruling handle(SignInCommand command) {
+        return new SignInDecider(view, context).decide(command);
     }
 
     @Override

@@ -23,8 +23,10 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
@@ -85,6 +87,38 @@ public sealed interface Event {
 
     /** A join token was revoked, or ended long ago. */
     record JoinTokenRemoved(LogPosition token) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A person signed in. */
+    record SignInCreated(SignIn signIn) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A sign-in has ended. */
+    record SignInRemoved(LogPosition signIn) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A sign-in told a user's groups. */
+    record GroupsLearned(KnownGroups known) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A user's groups are no longer known. */
+    record GroupsForgotten(LogPosition known) implements Event {
         @Override
         public void accept(EventHandler handler) {
             handler.handle(this);

@@ -13,6 +13,14 @@ public interface EventHandler {
 
     void handle(Event.CertificatesRevoked event);
 
+    void handle(Event.SignInCreated event);
+
+    void handle(Event.SignInRemoved event);
+
+    void handle(Event.GroupsLearned event);
+
+    void handle(Event.GroupsForgotten event);
+
     void handle(Event.JoinTokenChanged event);
 
     void handle(Event.JoinTokenRemoved event);

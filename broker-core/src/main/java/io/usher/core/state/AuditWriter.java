@@ -4,6 +4,7 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
+import io.usher.core.command.SignOutUser;
 import io.usher.core.event.Event;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Action;
@@ -52,6 +53,9 @@ public final class AuditWriter {
             return Optional.empty();
         }
         AuditWriter writer = new AuditWriter(before);
+        if (command instanceof SignOutUser signOut && reply instanceof Answer.UserSignedOut ended) {
+            writer.add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
+        }
         for (Event event : before.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? fewFirst(events) : events) {
             if (writer.hasMore) {
                 break;

@@ -10,6 +10,8 @@ import io.usher.core.event.Event.CursorMoved;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.FolderChanged;
 import io.usher.core.event.Event.FolderDeleted;
+import io.usher.core.event.Event.GroupsForgotten;
+import io.usher.core.event.Event.GroupsLearned;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.HostRemoved;
 import io.usher.core.event.Event.JoinTokenChanged;
@@ -32,6 +34,8 @@ import io.usher.core.event.Event.ScheduleChanged;
 import io.usher.core.event.Event.ScheduleDeleted;
 import io.usher.core.event.Event.SeatCostLearned;
 import io.usher.core.event.Event.SessionChanged;
+import io.usher.core.event.Event.SignInCreated;
+import io.usher.core.event.Event.SignInRemoved;
 import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.event.EventHandler;
 import io.usher.core.model.broker.FeatureLevel;
@@ -122,6 +126,26 @@ final class EventApplier implements EventHandler {
     @Override
     public void handle(JoinTokenRemoved event) {
         state.security.removeJoinToken(event.token());
+    }
+
+    @Override
+    public void handle(SignInCreated event) {
+        state.security.put(event.signIn());
+    }
+
+    @Override
+    public void handle(SignInRemoved event) {
+        state.security.removeSignIn(event.signIn());
+    }
+
+    @Override
+    public void handle(GroupsLearned event) {
+        state.security.knownGroups.put(event.known());
+    }
+
+    @Override
+    public void handle(GroupsForgotten event) {
+        state.security.knownGroups.remove(event.known());
     }
 
     @Override

@@ -18,6 +18,15 @@ public final class Limits {
     public static final int JOIN_TOKENS = 1_000;
     /** Holders of revoked certificates of the last 91 days: every new caller is compared with all. */
     public static final int REVOKED_HOLDERS = 1_000;
+    /** Sign-ins of one user: every browser and device of a day. One more ends the oldest. */
+    public static final int SIGN_INS_OF_USER = 16;
+
+    /**
+     * Estimated bytes of all sign-ins, and again of all known groups: 100,000 people with 25 groups each, or 500,000
+     * without any. The oldest make room.
+     */
+    public static final long USER_RECORD_BYTES = 256L << 20;
+
     /** Entries of the audit trail: months of a busy site. */
     public static final int AUDIT_ENTRIES = 10_000;
     /** Characters in all audit entries: 1 KiB for each, so that large ones cannot fill the memory. */

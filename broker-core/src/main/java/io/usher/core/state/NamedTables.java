@@ -13,5 +13,6 @@ final class NamedTables {
         state.sessions.name(names);
         state.waiting.name(names);
         state.bindings.name(names);
+        state.security.name(names);
     }
 }

@@ -4,42 +4,50 @@ import io.usher.core.model.AddedLater;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.state.digest.CanonicalEncoder;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The role table, the join tokens and the audit trail.
+ * The role table, the join tokens, the sign-ins and the audit trail.
  *
  * @param roles the role table, in order of identity and role
  * @param audit the latest changes of accountable people, in order of position
  * @param forgotten older ones
  * @param joinTokens in order of id
  * @param revoked holders of revoked certificates, in order of time
+ * @param signIns in order of id
+ * @param knownGroups in order of id
  */
 public record SecurityImage(
         List<RoleGrant> roles,
         List<AuditEntry> audit,
         AuditForgotten forgotten,
         @AddedLater(level = 3) List<JoinToken> joinTokens,
-        @AddedLater(level = 3) List<RevokedHolder> revoked) {
+        @AddedLater(level = 3) List<RevokedHolder> revoked,
+        @AddedLater(level = 3) List<SignIn> signIns,
+        @AddedLater(level = 3) List<KnownGroups> knownGroups) {
 
     /** No roles and no changes. */
     public static final SecurityImage EMPTY =
-            new SecurityImage(List.of(), List.of(), AuditForgotten.NONE, List.of(), List.of());
+            new SecurityImage(List.of(), List.of(), AuditForgotten.NONE, List.of(), List.of(), List.of(), List.of());
 
     public SecurityImage {
         roles = List.copyOf(roles);
         audit = List.copyOf(audit);
         joinTokens = List.copyOf(joinTokens);
         revoked = List.copyOf(revoked);
+        signIns = List.copyOf(signIns);
+        knownGroups = List.copyOf(knownGroups);
     }
 
     /** The image for another site: tokens of a backup may have been revoked since it was made. */
-    SecurityImage withoutJoinTokens() {
-        return new SecurityImage(roles, audit, forgotten, List.of(), revoked);
+    SecurityImage withoutTokens() {
+        return new SecurityImage(roles, audit, forgotten, List.of(), revoked, List.of(), knownGroups);
     }
 
     /** The image with one more audit entry, chained to the ones before. */
@@ -47,7 +55,8 @@ public record SecurityImage(
         AuditTrail trail = new AuditTrail();
         trail.restore(audit, forgotten);
         trail.add(entry);
-        return new SecurityImage(roles, List.copyOf(trail.entries()), trail.forgotten(), joinTokens, revoked);
+        return new SecurityImage(
+                roles, List.copyOf(trail.entries()), trail.forgotten(), joinTokens, revoked, signIns, knownGroups);
     }
 
     /** The first of consecutive entries that is not chained to the one before it; empty when all are. */

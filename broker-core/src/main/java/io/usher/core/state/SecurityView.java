@@ -4,11 +4,14 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RoleTable;
+import io.usher.core.model.security.SignIn;
+import io.usher.core.state.table.UserRecords;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Queries on the role table and the audit trail. Not thread-safe, as {@link BrokerView}. */
+/** Queries on the role table, join tokens, sign-ins and the audit trail. Not thread-safe, as {@link BrokerView}. */
 public interface SecurityView {
 
     /** The role table. May be kept. */
@@ -19,6 +22,15 @@ public interface SecurityView {
 
     /** A join token that was not revoked. */
     Optional<JoinToken> joinToken(LogPosition id);
+
+    /** The sign-in of a token; it may be over. */
+    Optional<SignIn> signIn(String tokenSha256);
+
+    /** All sign-ins. */
+    UserRecords<SignIn> signIns();
+
+    /** The groups that users had at their latest sign-in. */
+    UserRecords<KnownGroups> knownGroups();
 
     /** Live view of the audit trail, in order of position. */
     Collection<AuditEntry> audit();

@@ -30,7 +30,7 @@ import java.util.Optional;
  * The whole replicated state at one position, immutable and in a fixed order: the content of a snapshot and the input
  * of the digest. Indexes and counts are not part of it, since they follow from it.
  *
- * @param security roles, join tokens and audit trail
+ * @param security roles, join tokens, sign-ins and audit trail
  * @param sessions live ones, in order of id
  * @param ended ended ones that are still kept, in order of id
  * @param actions pending ones and the latest that are settled, in order of id
@@ -74,8 +74,9 @@ public record StateImage(
 
     /**
      * The same state as the beginning of another site. Promises that the old site made in its own log are left out:
-     * brokers with their keys, join tokens, remembered answers, places in queues, and current orders to sessions and
-     * maintenance, which would come too late. Sessions, hosts, bindings, settings, schedules and history stay.
+     * brokers with their keys, join tokens, sign-ins, remembered answers, places in queues, and current orders to
+     * sessions and maintenance, which would come too late. Sessions, hosts, bindings, settings, schedules and history
+     * stay.
      *
      * @param id of the new site
      * @param revision from which its log continues; has to be above every fence that the old site may have given
@@ -103,7 +104,7 @@ public record StateImage(
         image.site =
                 site.map(old -> new Site(id, old.displayName(), old.settings(), old.featureLevel(), old.changed()));
         image.brokers = List.of();
-        image.security = secured.withoutJoinTokens();
+        image.security = secured.withoutTokens();
         image.sessions = sessions.stream()
                 .map(session -> session.with(session.status().withoutAction(), session.changed()))
                 .map(this::unseen)

@@ -44,10 +44,7 @@ final class FilterCommands {
                 ? ClientInfo.UNKNOWN
                 : new ClientInfo(
                         chance.oneOf(CLIENTS), chance.oneOf(ADDRESSES), chance.oneOf(SYSTEMS), chance.oneOf(GATEWAYS));
-        List<GroupName> groups = GROUPS.stream()
-                .filter(name -> chance.percent(40))
-                .map(GroupName::new)
-                .toList();
+        List<GroupName> groups = groups();
         Optional<Duration> mayWait =
                 chance.percent(40) ? Optional.of(Duration.ofSeconds(chance.between(1, 40))) : Optional.empty();
         return new AssignSession(
@@ -135,5 +132,12 @@ final class FilterCommands {
                         "thu-thu 01:00-01:03 +01:00",
                         "fri-mon 08:00-18:00 utc");
         };
+    }
+
+    List<GroupName> groups() {
+        return GROUPS.stream()
+                .filter(name -> chance.percent(40))
+                .map(GroupName::new)
+                .toList();
     }
 }

@@ -128,6 +128,7 @@ public final class HistoryGenerator {
         add(1, view -> admin.grantRole());
         add(1, view -> admin.revokeRole());
         add(2, new JoinTokenCommands(chance)::next);
+        add(3, view -> new SignInCommands(chance).next());
     }
 
     private void folders(FilterCommands filters) {

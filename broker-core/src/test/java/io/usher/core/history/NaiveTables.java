@@ -2,7 +2,6 @@ package io.usher.core.history;
 
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
-import io.usher.core.event.EventHandler;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
@@ -28,11 +27,6 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
-import io.usher.core.model.security.JoinToken;
-import io.usher.core.model.security.RevokedHolder;
-import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
@@ -42,7 +36,6 @@ import io.usher.core.model.session.SessionState;
 import io.usher.core.state.EndedWait;
 import io.usher.core.state.Limits;
 import io.usher.core.state.NotificationImage;
-import io.usher.core.state.SecurityImage;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.WaitingImage;
 import io.usher.core.state.answer.RememberedAnswer;
@@ -58,12 +51,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Tables that events are written into in the plainest way there is. */
-final class NaiveTables implements EventHandler {
+final class NaiveTables extends NaiveSecurity {
 
     private Optional<Site> site;
     private final SortedMap<BrokerId, BrokerProfile> brokers;
-    private final List<RoleGrant> roles;
-    private final List<AuditEntry> audit;
     private final SortedMap<PoolId, Pool> pools;
     private final SortedMap<ResourceId, Resource> resources;
     private final SortedMap<FolderId, Folder> folders;
@@ -81,18 +72,13 @@ final class NaiveTables implements EventHandler {
     private final SortedMap<LogPosition, Decision> decisions;
     private final List<RememberedAnswer> answers;
     private final long answersDroppedEarly;
-    private final List<RevokedHolder> revoked;
-    private final SortedMap<LogPosition, JoinToken> joinTokens;
     private final SortedMap<NotificationRuleId, NotificationRule> notificationRules;
     private final SortedMap<LogPosition, Notification> notifications;
 
     NaiveTables(StateImage image) {
+        super(image.security());
         site = image.site();
         brokers = table(image.brokers(), BrokerProfile::id);
-        roles = new ArrayList<>(image.security().roles());
-        audit = new ArrayList<>(image.security().audit());
-        revoked = new ArrayList<>(image.security().revoked());
-        joinTokens = table(image.security().joinTokens(), JoinToken::id);
         pools = table(image.pools(), Pool::id);
         resources = table(image.resources(), Resource::id);
         folders = table(image.folders(), Folder::id);
@@ -124,14 +110,6 @@ final class NaiveTables implements EventHandler {
         });
     }
 
-    /** Takes the entry over that the step left, if it left one: what is in it has its own invariant. */
-    void takeAudit(Step step, StateImage after) {
-        after.security().audit().stream()
-                // Of several changes that are made together, each has an entry.
-                .filter(entry -> entry.position().isOf(step.position()))
-                .forEach(audit::add);
-    }
-
     StateImage image(LogPosition applied, LogTime now) {
         drop(Limits.ENDED_SESSIONS, false);
         dropActions();
@@ -144,7 +122,7 @@ final class NaiveTables implements EventHandler {
                 now,
                 site,
                 List.copyOf(brokers.values()),
-                new SecurityImage(roles, audit, AuditForgotten.NONE, List.copyOf(joinTokens.values()), revoked),
+                security(),
                 List.copyOf(pools.values()),
                 List.copyOf(resources.values()),
                 List.copyOf(folders.values()),
@@ -185,7 +163,7 @@ final class NaiveTables implements EventHandler {
                 .forEach(action -> actions.remove(action.id()));
     }
 
-    private static <K, V> SortedMap<K, V> table(List<V> values, Function<V, K> key) {
+    static <K, V> SortedMap<K, V> table(List<V> values, Function<V, K> key) {
         SortedMap<K, V> table = new TreeMap<>();
         values.forEach(value -> table.put(key.apply(value), value));
         return table;
@@ -199,17 +177,6 @@ final class NaiveTables implements EventHandler {
     @Override
     public void handle(Event.BrokerChanged event) {
         brokers.put(event.broker().id(), event.broker());
-    }
-
-    @Override
-    public void handle(Event.RoleGranted event) {
-        roles.add(event.grant());
-        roles.sort(Comparator.comparing(RoleGrant::identity).thenComparing(RoleGrant::role));
-    }
-
-    @Override
-    public void handle(Event.RoleRevoked event) {
-        roles.remove(event.grant());
     }
 
     @Override
@@ -322,25 +289,6 @@ final class NaiveTables implements EventHandler {
     @Override
     public void handle(Event.ScheduleDeleted event) {
         schedules.remove(event.schedule());
-    }
-
-    @Override
-    public void handle(Event.CertificatesRevoked event) {
-        RevokedHolder holder = event.holder();
-        long over = holder.until().epochMillis() - Duration.ofDays(91).toMillis();
-        revoked.removeIf(other -> other.until().epochMillis() <= over
-                || (other.name() + " " + other.unit()).equals(holder.name() + " " + holder.unit()));
-        revoked.add(holder);
-    }
-
-    @Override
-    public void handle(Event.JoinTokenChanged event) {
-        joinTokens.put(event.token().id(), event.token());
-    }
-
-    @Override
-    public void handle(Event.JoinTokenRemoved event) {
-        joinTokens.remove(event.token());
     }
 
     @Override

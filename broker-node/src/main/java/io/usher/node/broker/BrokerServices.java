@@ -1,5 +1,6 @@
 package io.usher.node.broker;
 
+import io.grpc.BindableService;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.AgentGrpc;
@@ -9,6 +10,7 @@ import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
 import io.usher.node.api.SessionGrpc;
+import io.usher.node.api.SignInGrpc;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
 import io.usher.node.api.access.Authorization;
@@ -115,26 +117,26 @@ final class BrokerServices {
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
         BrokersAndSite brokers = brokers(calls, watches, others);
         serveBrokers(cluster, brokers, new LocalAgents(calls, notices));
+        Authorization door = door().withSignIns(calls, Clock.systemUTC());
+        List<BindableService> own = List.of(
+                brokers.forClients(),
+                brokers.siteForClients(),
+                new SessionGrpc(calls, tickets, watches),
+                new QueueGrpc(calls, waiting),
+                open.add(new WhatIfGrpc(calls)),
+                replay(calls),
+                open.add(new BackupGrpc(calls)),
+                cluster,
+                new SignInGrpc(calls, door),
+                enrollment(calls),
+                logons(calls, notices),
+                agents);
         SiteServices services = new SiteServices(
                 new SiteId(parts.config().siteId()),
                 new Health(),
-                door(),
+                door,
                 Optional.of(gate),
-                AllServices.of(
-                        calls,
-                        watches,
-                        List.of(
-                                brokers.forClients(),
-                                brokers.siteForClients(),
-                                new SessionGrpc(calls, tickets, watches),
-                                new QueueGrpc(calls, waiting),
-                                open.add(new WhatIfGrpc(calls)),
-                                replay(calls),
-                                open.add(new BackupGrpc(calls)),
-                                cluster,
-                                enrollment(calls),
-                                logons(calls, notices),
-                                agents)));
+                AllServices.of(calls, watches, own));
         ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
         // Closed before the server, which waits for its calls: streams do not end by themselves.
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);

@@ -12,8 +12,10 @@ import io.usher.node.cli.local.ConfigCommand;
 import io.usher.node.cli.local.GatewayCommand;
 import io.usher.node.cli.local.PkiCommand;
 import io.usher.node.cli.local.ServerCommand;
+import io.usher.node.cli.login.ConsoleCommand;
 import io.usher.node.cli.login.LoginCommand;
 import io.usher.node.cli.login.LogoutCommand;
+import io.usher.node.cli.login.SignOutCommand;
 import io.usher.node.cli.session.AssignCommand;
 import io.usher.node.cli.session.DecisionCommand;
 import io.usher.node.cli.session.ExplainCommand;
@@ -90,6 +92,7 @@ public final class UsherCommand extends CommandGroup {
         commands.put("role", RoleCommand::new);
         commands.put("token", TokenCommand::new);
         commands.put("certificate", CertificateCommand::new);
+        commands.put("sign-out", SignOutCommand::new);
         commands.put("audit", AuditCommand::new);
         commands.put("pool", PoolCommand::new);
         commands.put("binding", BindingCommand::new);
@@ -109,6 +112,11 @@ public final class UsherCommand extends CommandGroup {
         commands.put("decision", DecisionCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("backup", BackupCommand::new);
+        addThoseOfThisMachine(commands);
+        return commands;
+    }
+
+    private static void addThoseOfThisMachine(Map<String, Supplier<Object>> commands) {
         commands.put("server", ServerCommand::new);
         commands.put("agent", AgentCommand::new);
         commands.put("gateway", GatewayCommand::new);
@@ -116,7 +124,7 @@ public final class UsherCommand extends CommandGroup {
         commands.put("pki", PkiCommand::new);
         commands.put("login", LoginCommand::new);
         commands.put("logout", LogoutCommand::new);
+        commands.put("console", ConsoleCommand::new);
         commands.put(CompletionCommand.NAME, CompletionCommand::new);
-        return commands;
     }
 }

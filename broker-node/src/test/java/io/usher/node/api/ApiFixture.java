@@ -131,6 +131,7 @@ public final class ApiFixture implements AutoCloseable {
                         calls, new SiteUpgrade(primary, new SupportedLevels(new BrokerId("b1"), "0.2.0", control))))
                 .addService(new RoleGrpc(calls))
                 .addService(SampleAuthority.service(calls))
+                .addService(SampleSignIns.service(calls))
                 .addService(new AuditGrpc(calls))
                 .addService(new BrokerGrpc(calls, watches, primary, new BrokerAddition(control, newcomers), control))
                 .addService(new PoolGrpc(calls))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.cache.Cache;
 import io.usher.core.model.security.RoleTable;
-import io.usher.node.api.access.Authorization;
-import io.usher.node.api.access.Authorization.Known;
+import io.usher.node.api.access.CallerRoles;
+import io.usher.node.api.access.CallerRoles.Known;
 import io.usher.node.api.access.Identity;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** How many callers the door remembers. */
 class AuthorizationMemoryTest {
 
-    private final Cache<Object, Known> memory = Authorization.memory();
+    private final Cache<Object, Known> memory = CallerRoles.memory();
 
     @Test
     void remembersFewerPeopleTheMoreGroupsTheyHave() {

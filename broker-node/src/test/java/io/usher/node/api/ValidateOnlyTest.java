@@ -12,6 +12,7 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
@@ -19,6 +20,9 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
 import io.usher.core.state.digest.StateDigest;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -32,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,16 +50,20 @@ class ValidateOnlyTest {
     private static final Set<String> READING = Set.of("Get", "List", "Watch", "Describe", "Explain");
 
     /** Calls that do more than read, and why they cannot be tried. */
-    private static final Map<String, String> EXCEPTIONS = Map.of(
-            "AssignSession", "WhatIfService tells more of it: who would be sent where",
-            "Connect", "agents report what is so",
-            "AddBroker", "it is sent the log first, for minutes; ListWaitingBrokers tells who can be added",
-            "PromoteBroker", "whether the lead can be handed over shows when it is",
-            "Enroll", "a token is used up by it, and the newcomer has no other call to make",
-            "RenewCertificate", "it changes nothing",
-            "SaveBackup", "it changes nothing",
-            "Forecast", "it changes nothing",
-            "Replay", "it changes nothing");
+    private static final Map<String, String> EXCEPTIONS = Map.ofEntries(
+            Map.entry("AssignSession", "WhatIfService tells more of it: who would be sent where"),
+            Map.entry("Connect", "agents report what is so"),
+            Map.entry("AddBroker", "it is sent the log first, for minutes; ListWaitingBrokers tells who can be added"),
+            Map.entry("PromoteBroker", "whether the lead can be handed over shows when it is"),
+            Map.entry("Enroll", "a token is used up by it, and the newcomer has no other call to make"),
+            Map.entry("RenewCertificate", "it changes nothing"),
+            Map.entry("SaveBackup", "it changes nothing"),
+            Map.entry("Forecast", "it changes nothing"),
+            Map.entry("Replay", "it changes nothing"),
+            Map.entry("CreateSignIn", "it changes no setting, and is over after a day"),
+            Map.entry("DeleteSignIn", "it cannot be refused"),
+            Map.entry("CheckPassword", "it changes nothing"),
+            Map.entry("PrepareLogon", "nothing of it enters the log"));
 
     private final Map<String, MethodDescriptor<Message, Message>> methods = methods();
     private final Set<String> tried = new TreeSet<>();
@@ -138,6 +147,14 @@ class ValidateOnlyTest {
                 "RevokeJoinToken",
                 "name: '" + ((CreateJoinTokenResponse) created).getJoinToken().getName() + "'");
         change("RevokeCertificates", "purpose: PURPOSE_HOST id: 'h1'");
+        // A trial goes by the real clock.
+        api.broker.elapse(
+                Duration.ofMillis(System.currentTimeMillis() - api.broker.now().epochMillis()));
+        api.broker.apply(new CreateSignIn(
+                "a".repeat(64),
+                new SignInClaims(
+                        new UserName("anna"), List.of(), SignInMethod.DIRECTORY, "", List.of(), Optional.empty())));
+        change("SignOutUser", "user: 'anna'");
     }
 
     private void changeSessions() {

@@ -15,12 +15,14 @@ import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.CreateSchedule;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.DeleteFolder;
 import io.usher.core.command.DeleteNotificationRule;
 import io.usher.core.command.DeletePool;
 import io.usher.core.command.DeleteResource;
 import io.usher.core.command.DeleteSchedule;
+import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.DisconnectSession;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.ExpireLeases;
@@ -51,6 +53,7 @@ import io.usher.core.command.RevokeJoinToken;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.SetNotificationRule;
+import io.usher.core.command.SignOutUser;
 import io.usher.core.command.StandIn;
 import io.usher.core.command.UpdateBroker;
 import io.usher.core.command.UpdateFolder;
@@ -88,6 +91,7 @@ import io.usher.node.api.PoolGrpc;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ResourceGrpc;
 import io.usher.node.api.RoleGrpc;
+import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.ScheduleGrpc;
 import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SettingsGrpc;
@@ -176,6 +180,7 @@ class CommandCompletenessTest {
             Map.entry(
                     new RedeemJoinToken(new LogPosition(9, 0), "a".repeat(64), "b2", Optional.empty()),
                     "a broker, for a newcomer who shows the token"),
+            Map.entry(new DeleteSignIn("a".repeat(64)), "a portal, when a person signs out"),
             Map.entry(new ReviewScaling(), "the primary, when a pool should have more hosts or fewer"),
             Map.entry(new ExpireLeases(10), "the primary, when a lease is over"));
 
@@ -204,6 +209,7 @@ class CommandCompletenessTest {
                                         new SupportedLevels(new BrokerId("b1"), "0.2.0", control))),
                         new RoleGrpc(calls),
                         SampleAuthority.service(calls),
+                        SampleSignIns.service(calls),
                         new BrokerGrpc(
                                 calls,
                                 watches,
@@ -263,6 +269,8 @@ class CommandCompletenessTest {
         send("notification delete lost --yes", DeleteNotificationRule.class);
         send("token create broker", CreateJoinToken.class);
         send("certificate revoke host h1 --yes", RevokeCertificates.class);
+        send("console --url https://portal", CreateSignIn.class);
+        send("sign-out anna --yes", SignOutUser.class);
         send("token revoke " + onlyToken() + " --yes", RevokeJoinToken.class);
         send("apply -f src/test/resources/io/usher/node/cli/one-folder.yaml", ChangeSettings.class);
         send("host remove h1 --yes", RemoveHost.class);

@@ -134,6 +134,7 @@ class CommandTranscriptTest {
                 .replaceAll("expose_authtok .*/", "expose_authtok /usr/lib/usher/lib/")
                 .replaceAll("[0-9a-f]{64}", "(digest)")
                 .replaceAll("[A-Za-z0-9+/]{43}=", "(digest)")
+                .replaceAll("usher_signin_[A-Za-z0-9_-]{43}", "(token)")
                 .replaceAll("usher_[A-Za-z0-9_-]{100,}", "(join token)")
                 .replaceAll("[A-Za-z0-9_-]{120,}", "(ticket)")
                 .lines()

@@ -46,6 +46,8 @@ class CompletenessTest {
             "role grant admin cn:alice",
             "role revoke admin cn:alice --yes",
             "role list",
+            "console",
+            "sign-out u --yes",
             "role whoami",
             "broker update b2 --priority 5",
             "broker enable b2",
@@ -146,8 +148,9 @@ class CompletenessTest {
             "login",
             "logout");
 
-    /** Called by machines that join and renew their certificates, over connections of their own. */
-    private static final Set<String> OF_MACHINES = Set.of("Enroll", "RenewCertificate", "ListAgentlessHosts");
+    /** Called by machines that join and renew their certificates, and by portals, over connections of their own. */
+    private static final Set<String> OF_MACHINES =
+            Set.of("Enroll", "RenewCertificate", "ListAgentlessHosts", "GetSignIn", "DeleteSignIn");
 
     @Test
     void hasAVerbForEveryMethodOfTheApi() {
@@ -185,6 +188,7 @@ class CompletenessTest {
                 .map(service -> service.getName().replace("usher.v1.", ""))
                 .collect(Collectors.toSet());
         services.add(AgentServiceGrpc.SERVICE_NAME.replace("usher.v1.", ""));
+        services.add("LogonService");
 
         assertThat(services).isEqualTo(servicesOfThePackage());
     }

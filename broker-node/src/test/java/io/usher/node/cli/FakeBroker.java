@@ -41,6 +41,7 @@ import io.usher.proto.v1.ScalingServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class FakeBroker implements AutoCloseable {
             ActionServiceGrpc.getServiceDescriptor(),
             AuditServiceGrpc.getServiceDescriptor(),
             BindingServiceGrpc.getServiceDescriptor(),
+            SignInServiceGrpc.getServiceDescriptor(),
             BackupServiceGrpc.getServiceDescriptor(),
             BrokerServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),

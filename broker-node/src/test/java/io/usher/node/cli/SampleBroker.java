@@ -29,6 +29,7 @@ import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.FakeControl;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
+import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
@@ -142,6 +143,7 @@ final class SampleBroker implements AutoCloseable {
                         new BrokerGrpc(calls, watches, primary, new BrokerAddition(control, newcomers), control),
                         cluster(neighbours()),
                         SampleAuthority.service(calls),
+                        SampleSignIns.service(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, waiting),
                         whatIf,

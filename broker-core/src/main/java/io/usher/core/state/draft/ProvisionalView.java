@@ -22,7 +22,9 @@ import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RoleTable;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
@@ -31,6 +33,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.core.state.NotificationView;
 import io.usher.core.state.SecurityView;
 import io.usher.core.state.StateImage;
+import io.usher.core.state.table.UserRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -247,6 +250,21 @@ final class ProvisionalView extends ForwardingView implements Draft {
         @Override
         public Optional<JoinToken> joinToken(LogPosition id) {
             return before.joinToken(id);
+        }
+
+        @Override
+        public Optional<SignIn> signIn(String tokenSha256) {
+            return before.signIn(tokenSha256);
+        }
+
+        @Override
+        public UserRecords<SignIn> signIns() {
+            return before.signIns();
+        }
+
+        @Override
+        public UserRecords<KnownGroups> knownGroups() {
+            return before.knownGroups();
         }
 
         @Override

@@ -173,6 +173,7 @@ public final class AccessTable {
     private static void signIns() {
         // Only a portal signs in another person than the caller.
         rows(SignInServiceGrpc.SERVICE_NAME, READERS_AND_PORTALS, "CreateSignIn", "GetSignIn", "DeleteSignIn");
+        rows(SignInServiceGrpc.SERVICE_NAME, OPERATORS, "SignOutUser");
         rows(LogonServiceGrpc.SERVICE_NAME, PORTALS, "CheckPassword", "PrepareLogon");
     }
 

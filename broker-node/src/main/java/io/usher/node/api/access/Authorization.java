@@ -1,7 +1,5 @@
 package io.usher.node.api.access;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -15,24 +13,29 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleTable;
+import io.usher.core.model.security.SignIn;
+import io.usher.node.api.access.CallerRoles.Known;
 import io.usher.node.api.call.CallLog;
+import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.oidc.OidcTokens;
 import io.usher.node.oidc.TokenException;
 import io.usher.node.oidc.TokenHolder;
 import io.usher.node.pki.Authority;
+import io.usher.node.wire.SignInToken;
 import io.usher.node.wire.Sockets;
 import io.usher.node.wire.UnauthenticatedConnections;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.EnumSet;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -40,33 +43,19 @@ import javax.net.ssl.SSLSession;
 
 /**
  * Authenticates callers, and admits the calls that {@link AccessTable} allows. A connection without TLS comes over
- * loopback or the broker's socket, from the machine itself, and counts as its administrator. Thread-safe.
+ * loopback or the broker's socket, from the machine itself, and counts as its administrator unless it shows a token.
+ * Thread-safe.
  */
 public final class Authorization implements ServerInterceptor {
 
-    /** Cached certificates and holders of tokens: enough for the largest site. */
-    private static final int REMEMBERED = 50_000;
-
-    /** Names that each of them may have before fewer are cached: a token with 200 groups takes some 35 KiB. */
-    private static final int USUAL_NAMES = 10;
+    private static final String SIGNED_OUT = "the sign-in has ended, or is of another site: sign in again";
 
     private final Supplier<RoleTable> table;
-    private final List<IdentityPattern> administrators;
+    private final CallerRoles roles;
+    private final Optional<SignInLookup> signIns;
     private final Optional<OidcTokens> tokens;
     private final BooleanSupplier hasCaughtUp;
     private final Predicate<SSLSession> isRevoked;
-    private final Cache<Object, Known> known = memory();
-
-    /** The roles of a caller by one role table; a new table makes the entry invalid. */
-    public record Known(Identity identity, RoleTable table, Set<Role> roles) {
-
-        /** Compared by reference: every change creates another table, and a table is never changed. */
-        @SuppressWarnings("ReferenceEquality")
-        boolean isBy(RoleTable present) {
-            return table == present;
-        }
-    }
-
     /**
      * Creates an authorization by certificates only.
      *
@@ -99,29 +88,59 @@ public final class Authorization implements ServerInterceptor {
             Optional<OidcTokens> tokens,
             BooleanSupplier hasCaughtUp,
             Predicate<SSLSession> isRevoked) {
-        this.table = table;
+        this(new CallerRoles(table, administrators), tokens, hasCaughtUp, isRevoked, Optional.empty());
+    }
+
+    private Authorization(
+            CallerRoles roles,
+            Optional<OidcTokens> tokens,
+            BooleanSupplier hasCaughtUp,
+            Predicate<SSLSession> isRevoked,
+            Optional<SignInLookup> signIns) {
+        this.table = roles.table;
+        this.roles = roles;
         this.tokens = tokens;
         this.hasCaughtUp = hasCaughtUp;
         this.isRevoked = isRevoked;
-        this.administrators = List.copyOf(administrators);
+        this.signIns = signIns;
     }
 
-    /** Caches admitted callers by their certificate or token. */
-    public static Cache<Object, Known> memory() {
-        return CacheBuilder.newBuilder()
-                .maximumWeight((long) REMEMBERED * USUAL_NAMES)
-                .weigher((Object proof, Known found) ->
-                        Math.max(USUAL_NAMES, found.identity().names().size()))
-                .build();
+    /** Returns an authorization that also accepts the tokens of sign-ins, which end by the clock. */
+    public Authorization withSignIns(Calls calls, Clock clock) {
+        return new Authorization(roles, tokens, hasCaughtUp, isRevoked, Optional.of(new SignInLookup(calls, clock)));
+    }
+
+    /** Returns the sign-ins of an authorization that accepts them. */
+    public SignInLookup signIns() {
+        return signIns.orElseThrow();
     }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        Optional<String> token = BearerToken.in(headers).filter(text -> text.startsWith(SignInToken.PREFIX));
+        if (token.isEmpty() || signIns.isEmpty()) {
+            return admit(call, headers, next, method -> caller(call, headers, method));
+        }
+        return DeferredCall.after(
+                signIns.get().find(SignInToken.sha256(token.get())),
+                call,
+                found -> admit(call, headers, next, method -> {
+                    SignIn signIn = found.value().orElseThrow(() -> Denial.unknown(method, SIGNED_OUT));
+                    return caller(signIn, ClientAddress.of(call));
+                }));
+    }
+
+    /** @param authentication finds the caller, given the short name of the method */
+    private <Q, R> ServerCall.Listener<Q> admit(
+            ServerCall<Q, R> call,
+            Metadata headers,
+            ServerCallHandler<Q, R> next,
+            Function<String, Caller> authentication) {
         RoleTable present = table.get();
         Caller caller;
         try {
-            caller = check(call, headers);
+            caller = check(call, authentication);
         } catch (ApiException e) {
             StatusMapping.close(call, StatusMapping.toStatus(e));
             return new ServerCall.Listener<>() {};
@@ -130,26 +149,29 @@ public final class Authorization implements ServerInterceptor {
         if (!caller.identity().equals(Identity.NONE)) {
             UnauthenticatedConnections.letIn(call.getAttributes());
         }
-        Context context = Context.current()
-                .withValues(
-                        Caller.KEY,
-                        caller,
-                        ShownCertificate.SESSION,
-                        call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        // The certificate beside a sign-in is the portal's, which its users must not renew for keys of their own.
+        SSLSession shown = caller.isSignedIn() ? null : call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+        Context context = Context.current().withValues(Caller.KEY, caller, ShownCertificate.SESSION, shown);
         if (call.getMethodDescriptor().getType() == MethodType.UNARY) {
             return Contexts.interceptCall(context, call, headers, next);
         }
+        BooleanSupplier hasEnded =
+                caller.signIn().map(signIn -> signIns().hasEnded(signIn)).orElse(() -> hasExpired(caller));
         RevocableStream<Q, R> stream = new RevocableStream<>(
-                call, table, present, () -> hasExpired(caller) || showsRevoked(call), () -> requireStill(call, caller));
+                call,
+                table,
+                present,
+                () -> hasEnded.getAsBoolean() || showsRevoked(call),
+                () -> requireStill(call, caller, hasEnded));
         return stream.guard(Contexts.interceptCall(context, stream, headers, next));
     }
 
-    private Caller check(ServerCall<?, ?> call, Metadata headers) {
+    private Caller check(ServerCall<?, ?> call, Function<String, Caller> authentication) {
         // Read before the table: the other way round, an outdated table could pass for the current one.
         boolean isCertain = hasCaughtUp.getAsBoolean();
         String method = call.getMethodDescriptor().getFullMethodName();
         requireUnrevoked(call);
-        Caller caller = caller(call, headers, shortName(method));
+        Caller caller = authentication.apply(shortName(method));
         CallLog.madeBy(caller);
         requireRole(method, caller, isCertain);
         // Streams are checked again when the table changes.
@@ -160,12 +182,14 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Checks a caller who was admitted before. */
-    private void requireStill(ServerCall<?, ?> call, Caller caller) {
+    private void requireStill(ServerCall<?, ?> call, Caller caller, BooleanSupplier hasEnded) {
         boolean isCertain = hasCaughtUp.getAsBoolean();
         String method = call.getMethodDescriptor().getFullMethodName();
         requireUnrevoked(call);
-        if (hasExpired(caller)) {
-            throw Denial.unknown(shortName(method), "the token that was shown at the beginning has expired");
+        if (hasEnded.getAsBoolean()) {
+            throw Denial.unknown(
+                    shortName(method),
+                    caller.isSignedIn() ? SIGNED_OUT : "the token that was shown at the beginning has expired");
         }
         requireRole(method, asOfNow(caller), isCertain);
     }
@@ -193,7 +217,7 @@ public final class Authorization implements ServerInterceptor {
         RoleTable present = table.get();
         return !present.revoked().isEmpty()
                 && present.isRevoked(
-                        known(certificate, () -> CertificateNames.of(certificate))
+                        roles.of(certificate, () -> CertificateNames.of(certificate))
                                 .identity()
                                 .names(),
                         new LogTime(Authority.issuedAt(certificate).toEpochMilli()));
@@ -204,9 +228,9 @@ public final class Authorization implements ServerInterceptor {
      * are admitted, as they would be by a broker that has not received the change yet.
      */
     private void requireHarmless(String method, Identity identity) {
-        Set<Role> roles = AccessTable.rolesOf(method).orElseThrow();
-        boolean isForStaff = AccessTable.OPERATORS.containsAll(roles);
-        if (isForStaff && !identity.isOfThisMachine() && !isAdministrator(identity)) {
+        boolean isForStaff =
+                AccessTable.OPERATORS.containsAll(AccessTable.rolesOf(method).orElseThrow());
+        if (isForStaff && !identity.isOfThisMachine() && !roles.isAdministrator(identity)) {
             throw ApiException.of(ErrorReason.ERROR_REASON_NOT_READY);
         }
     }
@@ -223,9 +247,18 @@ public final class Authorization implements ServerInterceptor {
     /** Returns an admitted caller with the roles of the current table. */
     private Caller asOfNow(Caller caller) {
         Identity identity = caller.identity();
+        if (caller.signIn().isPresent()) {
+            return caller(caller.signIn().get(), caller.address());
+        }
         return identity.isOfThisMachine()
                 ? caller
-                : new Caller(identity, rolesOf(identity, table.get()), caller.address(), caller.expires());
+                : new Caller(identity, roles.of(identity, () -> identity).roles(), caller.address());
+    }
+
+    /** Returns a person who is signed in, with the present roles. */
+    public Caller caller(SignIn signIn, String address) {
+        Identity identity = signIns().identity(signIn.claims());
+        return new Caller(identity, roles.ofSignIn(identity), address, Optional.empty(), Optional.of(signIn));
     }
 
     /** @param isCertain whether the roles are those of a table that has caught up */
@@ -243,8 +276,7 @@ public final class Authorization implements ServerInterceptor {
     }
 
     private String howToGetIt() {
-        boolean hasAdministrator = !administrators.isEmpty() || table.get().count(Role.ADMIN) > 0;
-        return hasAdministrator
+        return roles.hasAdministrator()
                 ? "an administrator grants roles with 'usher role grant'"
                 : "there is no administrator yet: set security.administrators in the broker's configuration";
     }
@@ -256,8 +288,13 @@ public final class Authorization implements ServerInterceptor {
             // A token takes precedence over the certificate of the connection.
             TokenHolder holder = holder(token.get(), method);
             Identity identity = BearerToken.identity(holder);
-            Known found = known(identity, () -> identity);
-            return new Caller(found.identity(), found.roles(), ClientAddress.of(call), Optional.of(holder.expires()));
+            Known found = roles.of(identity, () -> identity);
+            return new Caller(
+                    found.identity(),
+                    found.roles(),
+                    ClientAddress.of(call),
+                    Optional.of(holder.expires()),
+                    Optional.empty());
         }
         if (session == null) {
             boolean isAtSocket = Sockets.isFile(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
@@ -270,7 +307,7 @@ public final class Authorization implements ServerInterceptor {
         }
         X509Certificate certificate =
                 shown.orElseThrow(() -> Denial.unknown(method, "the connection showed no certificate"));
-        Known found = known(certificate, () -> CertificateNames.of(certificate));
+        Known found = roles.of(certificate, () -> CertificateNames.of(certificate));
         return new Caller(found.identity(), found.roles(), ClientAddress.of(call));
     }
 
@@ -296,35 +333,9 @@ public final class Authorization implements ServerInterceptor {
         Set<Role> allowed = AccessTable.rolesOf(method).orElseThrow();
         return certificate(session)
                 .filter(certificate -> !isRevoked.test(session) && !isRevoked(certificate))
-                .map(certificate -> known(certificate, () -> CertificateNames.of(certificate)))
+                .map(certificate -> roles.of(certificate, () -> CertificateNames.of(certificate)))
                 .filter(found -> found.roles().stream().anyMatch(allowed::contains))
                 .isPresent();
-    }
-
-    private Known known(Object proof, Supplier<Identity> reading) {
-        RoleTable present = table.get();
-        Known found = known.getIfPresent(proof);
-        if (found == null || !found.isBy(present)) {
-            Identity identity = found == null ? reading.get() : found.identity();
-            found = new Known(identity, present, rolesOf(identity, present));
-            known.put(proof, found);
-        }
-        return found;
-    }
-
-    private Set<Role> rolesOf(Identity identity, RoleTable present) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
-        roles.addAll(present.rolesOf(identity.names()));
-        if (isAdministrator(identity)) {
-            roles.add(Role.ADMIN);
-        }
-        return roles;
-    }
-
-    /** Whether the configuration makes this identity an administrator, whatever the table says. */
-    private boolean isAdministrator(Identity identity) {
-        return administrators.stream()
-                .anyMatch(pattern -> identity.names().stream().anyMatch(pattern::matches));
     }
 
     static Optional<X509Certificate> certificate(SSLSession session) {

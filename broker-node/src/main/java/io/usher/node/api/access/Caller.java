@@ -6,6 +6,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.security.Role;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.mapping.RoleMapping;
 import java.time.Instant;
@@ -22,8 +23,10 @@ import java.util.stream.Collectors;
  * @param roles roles of the caller
  * @param address network address that the call came from, without a port; empty where the connection shows none
  * @param expires when the token that proves the identity expires; empty where a connection proves it
+ * @param signIn the sign-in that proves the identity, if one does
  */
-public record Caller(Identity identity, Set<Role> roles, String address, Optional<Instant> expires) {
+public record Caller(
+        Identity identity, Set<Role> roles, String address, Optional<Instant> expires, Optional<SignIn> signIn) {
 
     /** A caller without any permission: the default until a call is authorized. */
     public static final Caller NOBODY = new Caller(Identity.NONE, Set.of(), "");
@@ -38,7 +41,7 @@ public record Caller(Identity identity, Set<Role> roles, String address, Optiona
 
     /** A caller who is authenticated by the connection. */
     public Caller(Identity identity, Set<Role> roles, String address) {
-        this(identity, roles, address, Optional.empty());
+        this(identity, roles, address, Optional.empty(), Optional.empty());
     }
 
     /** An administrator whom the broker takes for one because of where the call comes from. */
@@ -49,6 +52,10 @@ public record Caller(Identity identity, Set<Role> roles, String address, Optiona
     /** Returns the caller of the present call. */
     public static Caller current() {
         return KEY.get();
+    }
+
+    boolean isSignedIn() {
+        return signIn.isPresent();
     }
 
     boolean hasAny(Set<Role> needed) {

@@ -92,6 +92,7 @@ final class ErrorTable {
                 "LAST_ADMINISTRATOR",
                 Code.FAILED_PRECONDITION,
                 "{identity} is the last administrator in the table; make another identity administrator first");
+        row("SIGN_IN_NOT_FOUND", Code.NOT_FOUND, "the sign-in has ended, or is of another site; sign in again");
         row("CHANGE_NOT_FOUND", Code.NOT_FOUND, "no change {position} is kept; list the audit log");
         row(
                 "NOT_REVERTIBLE",

@@ -3,8 +3,10 @@ package io.usher.node.api.mapping;
 import io.usher.core.command.GrantRole;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.model.security.IdentityPattern;
+import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
+import io.usher.core.model.security.UserDomains;
 import io.usher.node.api.call.FieldChecks;
 import io.usher.proto.v1.GrantRoleRequest;
 import io.usher.proto.v1.RevokeRoleRequest;
@@ -18,7 +20,9 @@ public final class RoleMapping {
 
     /** Kinds of names that a caller can prove, in the order in which messages prefer them. */
     public static final List<String> KINDS =
-            List.of("cn", "email", "dns", "uri", "ou", "o", "oidc", "oidc-group", "oidc-sub");
+            List.of("cn", "email", "dns", "uri", "ou", "o", "oidc", "oidc-group", "oidc-sub", "user", "group");
+
+    private static final NameForm FOLDING = new NameForm(false, UserDomains.KEPT);
 
     private static final String REUSABLE = "oidc:";
 
@@ -69,7 +73,10 @@ public final class RoleMapping {
             throw new IllegalArgumentException(
                     "must begin with one of " + KINDS + " and a colon, found '" + text + "'");
         }
-        return pattern;
+        // Names of sign-ins are in the site's one spelling. A domain stays: without it user:*@corp would be everybody.
+        return kind.equals("user") || kind.equals("group")
+                ? new IdentityPattern(kind + ":" + FOLDING.group(text.substring(kind.length() + 1)))
+                : pattern;
     }
 
     /** Returns a warning about granting a role to such an identity, if there is one. */

@@ -70,7 +70,7 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
     }
 
     /** Sorted and without duplicates: the same groups in another order are the same request. */
-    private static List<GroupName> groups(List<String> names) {
+    public static List<GroupName> groups(List<String> names) {
         SortedSet<GroupName> groups = new TreeSet<>();
         names.forEach(name -> groups.add(group(name)));
         return AssignSession.requireGroups(List.copyOf(groups));

@@ -34,6 +34,7 @@ public final class UserResourceMapping {
                 .setResource(Names.of(resource.id()))
                 .setKind(ResourceMapping.toProto(resource.kind()))
                 .setDisplayName(resource.settings().displayName())
+                .setCommandLine(resource.settings().commandLine())
                 .addAllFolderPath(path(view, resource.settings().folder()))
                 .setState(ResourceMapping.toProto(access.state()))
                 .setMaintenanceMessage(access.maintenanceMessage())

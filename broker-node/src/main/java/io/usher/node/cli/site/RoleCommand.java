@@ -61,7 +61,8 @@ public final class RoleCommand extends CommandGroup {
         @Parameters(
                 index = "1",
                 paramLabel = "IDENTITY",
-                description = "The identity: cn:NAME, ou:, o:, dns:, uri:, email:, oidc:, oidc-group: or oidc-sub:.")
+                description = "The identity: cn:NAME, ou:, o:, dns:, uri:, email:, oidc:, oidc-group: or oidc-sub:;"
+                        + " user: or group: for people who sign in at a portal.")
         private String identity = "";
 
         @Override

@@ -22,8 +22,10 @@ import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
@@ -81,7 +83,10 @@ final class SnapshotTables {
             new Table<>(
                     "revoked_holders",
                     RevokedHolder.class,
-                    image -> image.security().revoked()));
+                    image -> image.security().revoked()),
+            new Table<>("sign_ins", SignIn.class, image -> image.security().signIns()),
+            new Table<>(
+                    "known_groups", KnownGroups.class, image -> image.security().knownGroups()));
 
     private static final Map<Integer, Table<?>> BY_FIELD =
             ALL.stream().collect(Collectors.toUnmodifiableMap(table -> table.field.getNumber(), table -> table));
@@ -150,7 +155,9 @@ final class SnapshotTables {
                         rows("audit"),
                         new AuditForgotten(header.getAuditForgottenCount(), header.getAuditForgottenRevision()),
                         rows("join_tokens"),
-                        rows("revoked_holders")),
+                        rows("revoked_holders"),
+                        rows("sign_ins"),
+                        rows("known_groups")),
                 rows("pools"),
                 rows("resources"),
                 rows("folders"),

@@ -153,11 +153,13 @@ final class Samples {
                 AuditSamples.ENTRIES,
                 new AuditForgotten(7, 12),
                 List.of(JOIN_TOKEN),
-                List.of(new RevokedHolder("cn:h1", "ou:agents", new LogTime(5))));
+                REVOKED,
+                List.of(SignInSamples.SIGN_IN),
+                List.of(SignInSamples.KNOWN));
     }
 
     static List<Command> commands() {
-        return Stream.of(others(), maintenance(), List.of(ADD_HOST))
+        return Stream.of(others(), maintenance(), List.of(ADD_HOST), SignInSamples.COMMANDS)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -293,6 +295,7 @@ final class Samples {
                 new Answer.BrokerAnswer(broker()),
                 new Answer.NotificationRuleAnswer(NotificationSamples.RULE),
                 new Answer.JoinTokenAnswer(JOIN_TOKEN),
+                new Answer.UserSignedOut(2),
                 new Answer.RoleAnswer(ModelSamples.ROLE),
                 new Answer.PoolAnswer(ModelSamples.POOL),
                 new Answer.ResourceAnswer(ModelSamples.RESOURCE),

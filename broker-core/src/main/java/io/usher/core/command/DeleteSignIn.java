@@ -1,0 +1,36 @@
+package io.usher.core.command;
+
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.JoinToken;
+
+/**
+ * Ends a sign-in, if there is one.
+ *
+ * @param tokenSha256 SHA-256 of its token, in hexadecimal
+ */
+public record DeleteSignIn(String tokenSha256) implements Command, SignInCommand {
+
+    public DeleteSignIn {
+        JoinToken.requireHash(tokenSha256);
+    }
+
+    @Override
+    public boolean isEveryday() {
+        return true;
+    }
+
+    @Override
+    public boolean isIdempotent() {
+        return true;
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.handle(this);
+    }
+}

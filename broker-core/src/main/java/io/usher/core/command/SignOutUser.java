@@ -1,0 +1,18 @@
+package io.usher.core.command;
+
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.UserName;
+
+/** Ends all sign-ins of a user, and forgets the user's groups. */
+public record SignOutUser(UserName user) implements Command, SignInCommand {
+
+    @Override
+    public FeatureLevel needs() {
+        return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.handle(this);
+    }
+}

@@ -1,0 +1,32 @@
+package io.usher.core.model.security;
+
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import java.util.List;
+
+/** A fact about a user that the site keeps for a while. */
+public interface UserRecord {
+
+    /** Position of the command that recorded it. */
+    LogPosition id();
+
+    UserName user();
+
+    /** From then on it does not count. Records of one kind end in the order of their ids. */
+    LogTime ends();
+
+    /** An estimate of the memory that it takes, the same on every broker. */
+    long bytes();
+
+    default boolean isOver(LogTime now) {
+        return !ends().isAfter(now);
+    }
+
+    /** The estimate for a record with these names, its place in the indexes included. */
+    static long bytesOf(List<?> names) {
+        return 500
+                + names.stream()
+                        .mapToLong(name -> 64 + name.toString().length())
+                        .sum();
+    }
+}

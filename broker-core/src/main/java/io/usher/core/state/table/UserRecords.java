@@ -1,0 +1,19 @@
+package io.usher.core.state.table;
+
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.security.UserRecord;
+import java.util.Collection;
+import java.util.List;
+
+/** Queries on a table of facts about users. It may hold records that are over. */
+public interface UserRecords<R extends UserRecord> {
+
+    /** Live view of all, the oldest first. */
+    Collection<R> all();
+
+    /** Those of a user in any spelling, the oldest first. */
+    List<R> of(UserName user);
+
+    /** The sum of {@link UserRecord#bytes}. */
+    long bytes();
+}

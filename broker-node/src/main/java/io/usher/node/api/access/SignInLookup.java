@@ -1,0 +1,99 @@
+package io.usher.node.api.access;
+
+import io.usher.core.model.LogTime;
+import io.usher.core.model.security.GroupName;
+import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SignIn;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.call.Call;
+import io.usher.node.api.call.Calls;
+import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReadResult;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the sign-in of a token in the replicated state. Thread-safe. */
+public final class SignInLookup {
+
+    /** How long a broker that knows a token waits to hear that its state is current. */
+    private static final Duration CONFIRMATION = Duration.ofMillis(500);
+
+    private final Calls calls;
+    private final Clock clock;
+
+    /** @param clock ends sign-ins, since log time stands still in a quiet site */
+    SignInLookup(Calls calls, Clock clock) {
+        this.calls = calls;
+        this.clock = clock;
+    }
+
+    /**
+     * Reads linearizably, so that signing in and out counts at every broker at once. Without a primary a sign-in that
+     * this broker knows still counts, and the read of any other fails.
+     *
+     * @return empty if the token has no sign-in, or if it has ended
+     */
+    public CompletionStage<ReadResult<Optional<SignIn>>> find(Call call, String tokenSha256) {
+        Function<BrokerView, Optional<SignIn>> query = view -> live(view, tokenSha256);
+        return call.read(Freshness.STALE, query)
+                .thenCompose(here -> here.value().isEmpty()
+                        ? call.read(Freshness.LINEARIZABLE, query)
+                        : calls.open(CONFIRMATION)
+                                .read(Freshness.LINEARIZABLE, query)
+                                .exceptionallyCompose(unconfirmed -> call.read(Freshness.STALE, query)));
+    }
+
+    /** The same within the deadline of the present call. */
+    CompletionStage<ReadResult<Optional<SignIn>>> find(String tokenSha256) {
+        return find(calls.open(), tokenSha256);
+    }
+
+    /** Returns a check for each message of a stream. It never waits: an answer that is late counts for the next one. */
+    BooleanSupplier hasEnded(SignIn signIn) {
+        AtomicBoolean ended = new AtomicBoolean();
+        return () -> {
+            calls.open(CONFIRMATION)
+                    .read(
+                            Freshness.STALE,
+                            view -> live(view, signIn.tokenSha256()).isEmpty())
+                    .thenAccept(isGone -> ended.compareAndSet(false, isGone.value()));
+            return ended.get();
+        };
+    }
+
+    private Optional<SignIn> live(BrokerView view, String tokenSha256) {
+        return view.security()
+                .signIn(tokenSha256)
+                .filter(signIn -> !signIn.isOver(view.now()) && !signIn.isOver(new LogTime(clock.millis())))
+                .filter(signIn -> signIn.claims()
+                        .certificateIssued()
+                        .filter(issued -> view.roles().isRevoked(signIn.claims().callerNames(), issued))
+                        .isEmpty());
+    }
+
+    /** Returns the identity of the person: that of the caller who signed in, or names of the kinds user and group. */
+    Identity identity(SignInClaims claims) {
+        NameForm form = calls.names();
+        List<String> groups = claims.groups().stream().map(GroupName::value).toList();
+        // The name with its domain, too, for roles that are granted to it where the site drops domains.
+        Stream<String> user =
+                Stream.of(form.user(claims.user()), form.group(claims.user().value()));
+        List<String> names = claims.method() == SignInMethod.CALLER
+                ? claims.callerNames()
+                : Stream.concat(
+                                user.map(name -> "user:" + name),
+                                groups.stream().map(group -> "group:" + form.group(group)))
+                        .distinct()
+                        .toList();
+        return new Identity(names, claims.user().value(), List.of(), groups);
+    }
+}
