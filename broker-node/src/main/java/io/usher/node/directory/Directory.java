@@ -2,6 +2,7 @@ package io.usher.node.directory;
 
 import com.google.common.base.Throwables;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.ResultCode;
 import io.usher.node.files.SecretFile;
 import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
@@ -116,6 +117,8 @@ public final class Directory implements AutoCloseable {
         try (connection) {
             connection.connect();
             return new PasswordCheck(settings, connection, user, password).run();
+        } catch (LDAPException e) {
+            throw connection.isLate() ? new LDAPException(ResultCode.TIMEOUT) : e;
         } finally {
             open.remove(connection);
         }
@@ -135,6 +138,6 @@ public final class Directory implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        open.forEach(ServerConnection::close);
+        open.forEach(ServerConnection::abort);
     }
 }

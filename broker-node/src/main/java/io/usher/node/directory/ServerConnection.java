@@ -1,5 +1,6 @@
 package io.usher.node.directory;
 
+import com.unboundid.ldap.sdk.ExtendedResult;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPConnectionOptions;
@@ -8,18 +9,27 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
-import com.unboundid.ldap.sdk.SimpleBindRequest;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A connection over TLS to one server, with one time limit for all requests. Referrals are not followed. */
 final class ServerConnection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
     private static final int LDAP_PORT = 389;
     private static final int LDAPS_PORT = 636;
     private static final int CONNECT_MILLIS = 4_000;
@@ -35,45 +45,53 @@ final class ServerConnection implements AutoCloseable {
 
     private final URI server;
     private final SSLSocketFactory tls;
-    private final long deadlineNanos;
+    private final Socket socket = new Socket();
     private final LDAPConnection connection;
+
+    /** The library has limits for single reads and none for a TLS handshake, so this one closes the socket. */
+    private final CompletableFuture<Boolean> isLate = new CompletableFuture<>();
 
     ServerConnection(URI server, SSLSocketFactory tls, Duration time) {
         this.server = server;
         this.tls = tls;
-        deadlineNanos = System.nanoTime() + time.toNanos();
         LDAPConnectionOptions options = new LDAPConnectionOptions();
         options.setUseSynchronousMode(true);
-        options.setConnectTimeoutMillis((int) Math.min(CONNECT_MILLIS, time.toMillis()));
-        options.setResponseTimeoutMillis(time.toMillis());
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
-        connection = new LDAPConnection(isLdaps() ? tls : SocketFactory.getDefault(), options);
-    }
-
-    private boolean isLdaps() {
-        return server.getScheme().equals("ldaps");
+        connection = new LDAPConnection(options);
+        var unused = isLate.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(this::abort);
     }
 
     void connect() throws LDAPException {
-        int usualPort = isLdaps() ? LDAPS_PORT : LDAP_PORT;
-        connection.connect(
-                server.getHost().replaceAll("[\\[\\]]", ""), server.getPort() < 0 ? usualPort : server.getPort());
-        if (!isLdaps()) {
-            StartTLSExtendedRequest request = new StartTLSExtendedRequest(tls);
-            request.setResponseTimeoutMillis(millisLeft());
-            var result = connection.processExtendedOperation(request);
+        boolean isLdaps = server.getScheme().equals("ldaps");
+        String host = server.getHost().replaceAll("[\\[\\]]", "");
+        int usualPort = isLdaps ? LDAPS_PORT : LDAP_PORT;
+        int port = server.getPort() < 0 ? usualPort : server.getPort();
+        try {
+            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
+            connection.setSocketFactory(new Connected(isLdaps ? secured(host, port) : socket));
+        } catch (IOException e) {
+            throw new LDAPException(ResultCode.CONNECT_ERROR, e);
+        }
+        connection.connect(host, socket.getInetAddress(), port, CONNECT_MILLIS);
+        if (!isLdaps) {
+            ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
             if (!result.getResultCode().equals(ResultCode.SUCCESS)) {
                 throw new LDAPException(result);
             }
         }
     }
 
+    private Socket secured(String host, int port) throws IOException {
+        SSLSocket secured = (SSLSocket) tls.createSocket(socket, host, port, true);
+        secured.startHandshake();
+        return secured;
+    }
+
     /** Returns whether the server accepts the password. */
     boolean bind(String name, String password) throws LDAPException {
-        SimpleBindRequest request = new SimpleBindRequest(name, password);
-        request.setResponseTimeoutMillis(millisLeft());
         try {
-            connection.bind(request);
+            connection.bind(name, password);
             return true;
         } catch (LDAPException e) {
             if (REFUSALS.contains(e.getResultCode())) {
@@ -98,20 +116,55 @@ final class ServerConnection implements AutoCloseable {
     }
 
     private List<SearchResultEntry> search(SearchRequest request) throws LDAPException {
-        request.setResponseTimeoutMillis(millisLeft());
         return connection.search(request).getSearchEntries();
     }
 
-    private long millisLeft() throws LDAPException {
-        long left = Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis();
-        if (left <= 0) {
-            throw new LDAPException(ResultCode.TIMEOUT);
+    /** Whether the time limit has ended the connection. */
+    boolean isLate() {
+        return isLate.getNow(false);
+    }
+
+    /** Makes the request that is under way fail. For any thread. */
+    void abort() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.debug("cannot close the connection to {}: {}", server, e.toString());
         }
-        return left;
     }
 
     @Override
     public void close() {
         connection.close();
+        isLate.complete(false);
+    }
+
+    /** Hands the library a socket that is connected already. */
+    private static final class Connected extends SocketFactory {
+        private final Socket socket;
+
+        Connected(Socket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            return socket;
+        }
     }
 }

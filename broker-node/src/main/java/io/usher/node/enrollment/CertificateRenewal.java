@@ -63,12 +63,16 @@ public final class CertificateRenewal {
 
     /** Looks every hour, for as long as the process lives. */
     public void repeat() {
+        hourly("certificate-renewal", this::tryOnce);
+    }
+
+    static void hourly(String threadName, Runnable task) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread renewing = new Thread(work, "certificate-renewal");
+            Thread renewing = new Thread(work, threadName);
             renewing.setDaemon(true);
             return renewing;
         });
-        var unused = thread.scheduleWithFixedDelay(this::tryOnce, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
+        var unused = thread.scheduleWithFixedDelay(task, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Renews the certificate if it is time. A failure is logged: the certificate is good for a while. */

@@ -5,6 +5,7 @@ import io.usher.node.config.Address;
 import io.usher.node.config.GatewayConfig;
 import io.usher.node.config.PublishedPort;
 import io.usher.node.enrollment.CertificateRenewal;
+import io.usher.node.enrollment.PortalRenewal;
 import io.usher.node.gateway.AcceptedClients;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.ListenerSettings;
@@ -59,6 +60,7 @@ public final class GatewayProcess implements AutoCloseable {
      * @throws IOException as {@link #start} does
      */
     public static void run(GatewayConfig config) throws IOException, InterruptedException {
+        PortalRenewal.start(config.portal());
         GatewayProcess node = start(config);
         CertificateRenewal.of(config.tls(), config.brokers(), config.site()).ifPresent(CertificateRenewal::repeat);
         ServiceManager.ready("accepts clients at "

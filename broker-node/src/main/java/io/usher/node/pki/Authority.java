@@ -14,6 +14,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -60,8 +61,12 @@ public final class Authority {
      * @param validity from now on
      */
     public static Authority create(String name, Instant now, Duration validity) {
+        return create(name, newKeys(), now, validity, List.of());
+    }
+
+    /** @param limits further extensions of its certificate */
+    static Authority create(String name, KeyPair keys, Instant now, Duration validity, List<Extension> limits) {
         try {
-            KeyPair keys = newKeys();
             X500Name self = new X500NameBuilder(BCStyle.INSTANCE)
                     .addRDN(BCStyle.CN, name)
                     .build();
@@ -72,6 +77,9 @@ public final class Authority {
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, extensions.createSubjectKeyIdentifier(keys.getPublic()));
+            for (Extension limit : limits) {
+                builder.addExtension(limit);
+            }
             return new Authority(new Credentials(signed(builder, keys.getPrivate()), keys.getPrivate()));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("every Java platform must have elliptic curves", e);

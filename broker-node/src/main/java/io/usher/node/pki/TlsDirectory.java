@@ -61,6 +61,15 @@ public record TlsDirectory(Path path) {
         return path.resolve("portal.crt");
     }
 
+    /** Signs {@link #portalCertificate()}, and is trusted by browsers alone. Each gateway has its own. */
+    public Path portalAuthority() {
+        return path.resolve("portal-ca.crt");
+    }
+
+    public Path portalAuthorityKey() {
+        return path.resolve("portal-ca.key");
+    }
+
     public Path portalKey() {
         return path.resolve("portal.key");
     }

@@ -1,0 +1,187 @@
+package io.usher.it.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.usher.node.oidc.OidcClient;
+import io.usher.node.oidc.OidcClient.SignedIn;
+import io.usher.node.oidc.OidcClient.Start;
+import io.usher.node.oidc.TokenException;
+import io.usher.node.tls.ReloadedTls;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A gateway signs people in at a provider. */
+class OidcClientTest {
+    private static final URI BACK = URI.create("https://desktops.example.net/signed-in");
+
+    @TempDir
+    private Path folder;
+
+    private TestProvider provider;
+    private OidcClient gateway;
+    private HttpClient browser;
+
+    @BeforeEach
+    void start() throws Exception {
+        provider = TestProvider.start("127.0.0.1", folder).user("vera", "right", "sales", "staff");
+        gateway = anotherGateway();
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {ReloadedTls.trust(provider.authority())}, null);
+        browser = HttpClient.newBuilder().sslContext(tls).build();
+    }
+
+    @AfterEach
+    void stop() {
+        provider.close();
+    }
+
+    private OidcClient anotherGateway() throws IOException {
+        return new OidcClient(GatewayFile.portal(provider.yaml(), folder).oidc().orElseThrow());
+    }
+
+    /** Fills in the form, and returns the parameters with which the browser comes back. */
+    private Map<String, String> logIn(Start start) throws Exception {
+        HttpRequest form = HttpRequest.newBuilder(start.location())
+                .POST(HttpRequest.BodyPublishers.ofString("username=vera&password=right"))
+                .build();
+        String back = browser.send(form, HttpResponse.BodyHandlers.discarding())
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
+        return TestProvider.fields(URI.create(back).getRawQuery());
+    }
+
+    private SignedIn signIn() throws Exception {
+        Start start = gateway.begin(BACK);
+        return gateway.finish(BACK, start.pending(), logIn(start));
+    }
+
+    private void assertRefused(String reason, UnaryOperator<JWTClaimsSet.Builder> change) {
+        provider.changeIdTokens(change);
+        assertThatThrownBy(this::signIn)
+                .isInstanceOfSatisfying(
+                        TokenException.class, e -> assertThat(e.isTemporary()).isFalse())
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void oneGatewayFinishesWhatAnotherBeganAndThePersonSignsOutAgain() throws Exception {
+        Start start = gateway.begin(BACK);
+
+        SignedIn vera = anotherGateway().finish(BACK, start.pending(), logIn(start));
+
+        assertThat(vera.name()).isEqualTo("vera");
+        assertThat(vera.groups()).containsExactly("sales", "staff");
+        assertThat(vera + " " + start).doesNotContain(vera.idToken(), start.pending());
+        URI out = gateway.signOut(Optional.of(vera.idToken()), BACK).orElseThrow();
+        assertThat(TestProvider.fields(out.getRawQuery()))
+                .containsEntry("id_token_hint", vera.idToken())
+                .containsEntry("post_logout_redirect_uri", BACK.toString());
+        browser.send(HttpRequest.newBuilder(out).build(), HttpResponse.BodyHandlers.discarding());
+        assertThat(provider.signOuts()).isOne();
+    }
+
+    @Test
+    void anAnswerCountsOnceAndOnlyInTheBrowserThatBegan() throws Exception {
+        Start start = gateway.begin(BACK);
+        Start other = gateway.begin(BACK);
+        Map<String, String> answer = logIn(start);
+        Map<String, String> swapped = logIn(other);
+        swapped.put("code", logIn(start).get("code"));
+
+        assertThatThrownBy(() -> gateway.finish(BACK, "", answer)).hasMessageContaining("has not begun");
+        assertThatThrownBy(() -> gateway.finish(BACK, other.pending(), answer)).hasMessageContaining("another sign-in");
+        assertThatThrownBy(() -> gateway.finish(BACK, other.pending(), swapped)).hasMessageContaining("invalid_grant");
+        assertThat(gateway.finish(BACK, start.pending(), answer).name()).isEqualTo("vera");
+        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer)).hasMessageContaining("invalid_grant");
+    }
+
+    @Test
+    void tellsWhyTheProviderRefusedInOneLineWithoutSecrets() throws Exception {
+        Start start = gateway.begin(BACK);
+        Map<String, String> answer = logIn(start);
+        answer.putAll(Map.of("error", "access_denied", "error_description", "not\nassigned"));
+        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer))
+                .hasMessageEndingWith("access_denied: not assigned");
+        answer.put("iss", "https://other.example");
+        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer)).hasMessageContaining("another issuer");
+
+        Files.writeString(provider.secretFile(), "outdated");
+        assertThatThrownBy(this::signIn).hasMessage("the provider refuses the code or this client: invalid_client");
+    }
+
+    @Test
+    void refusesIdTokensThatAreNotForThisSignIn() {
+        assertRefused("another sign-in", token -> token.claim("nonce", "other"));
+        assertRefused("another sign-in", token -> token.claim("nonce", null));
+        assertRefused("aud", token -> token.audience("other"));
+        assertRefused("another client", token -> token.audience(List.of(TestProvider.CLIENT, "other")));
+        assertRefused("another client", token -> token.claim("azp", "other"));
+        assertRefused("iss", token -> token.issuer("https://other.example"));
+        assertRefused(
+                "Expired", token -> token.expirationTime(Date.from(Instant.now().minusSeconds(120))));
+        assertRefused("sub", token -> token.subject(null));
+        assertRefused("names no user", token -> token.claim("preferred_username", "vera\nroot"));
+    }
+
+    @Test
+    void followsANewKeyAtOnceIfTheProviderPublishesIt() throws Exception {
+        signIn();
+        provider.signWithNewKey(true);
+        assertThat(signIn().name()).isEqualTo("vera");
+        provider.signWithNewKey(false);
+        assertThatThrownBy(this::signIn).hasMessageContaining("not signed by a key of " + provider.issuer());
+    }
+
+    @Test
+    void asksUserInfoForWhatTheIdTokenLacks() throws Exception {
+        provider.changeIdTokens(token -> token.claim("groups", null).claim("preferred_username", null));
+        assertThat(signIn())
+                .extracting(SignedIn::name, SignedIn::groups)
+                .containsExactly("vera", List.of("sales", "staff"));
+
+        assertRefused("another person", token -> token.claim("groups", null).subject("id-of-otto"));
+    }
+
+    @Test
+    void refusesAPersonRatherThanLoseGroups() {
+        assertRefused("too many", token -> token.claim("groups", null).claim("_claim_names", Map.of("groups", "src1")));
+        assertRefused(
+                "at most 1024 groups",
+                token -> token.claim(
+                        "groups",
+                        IntStream.range(0, 1025).mapToObj(i -> "g" + i).toList()));
+    }
+
+    @Test
+    void startsWhileTheProviderIsDownAndSaysSoAtEachSignIn() throws Exception {
+        provider.close();
+        OidcClient started = anotherGateway();
+
+        assertThatThrownBy(() -> started.begin(BACK))
+                .isInstanceOfSatisfying(
+                        TokenException.class, e -> assertThat(e.isTemporary()).isTrue())
+                .hasMessageContaining("cannot be reached");
+        assertThat(started.signOut(Optional.empty(), BACK)).isEmpty();
+    }
+}

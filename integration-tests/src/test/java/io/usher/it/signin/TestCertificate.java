@@ -1,0 +1,45 @@
+package io.usher.it.signin;
+
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.Purpose;
+import io.usher.node.tls.ReloadedTls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The certificate of a server, from an authority of its own.
+ *
+ * @param folder a new one, for the files of this server
+ * @param context presents the certificate
+ */
+record TestCertificate(Path folder, SSLContext context) {
+
+    static TestCertificate of(String host, Path parent) throws IOException, GeneralSecurityException {
+        Path folder = Files.createTempDirectory(parent, "server");
+        Duration day = Duration.ofDays(1);
+        Authority authority = Authority.create("Authority of " + host, Instant.now(), day);
+        PemFiles.writeCertificate(
+                folder.resolve("ca.crt"), authority.credentials().certificate());
+        Holder server = new Holder("server", List.of(), List.of(host));
+        PemFiles.write(folder, "server", authority.issue(server, Purpose.SERVER, Instant.now(), day));
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                new KeyManager[] {ReloadedTls.key(folder.resolve("server.crt"), folder.resolve("server.key"))},
+                null,
+                null);
+        return new TestCertificate(folder, context);
+    }
+
+    Path authority() {
+        return folder.resolve("ca.crt");
+    }
+}
