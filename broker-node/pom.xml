@@ -193,6 +193,17 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
+    <!-- Annotations that Vert.x carries; javac warns without them. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-codegen-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-codegen-json</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Checks passwords and reads groups in LDAP and Active Directory. -->
     <dependency>
       <groupId>com.unboundid</groupId>
@@ -241,6 +252,20 @@
           <include>io/usher/node/cli/version.properties</include>
         </includes>
       </resource>
+      <resource>
+        <directory>src/main/npm/node_modules/@devolutions/iron-remote-desktop</directory>
+        <targetPath>io/usher/node/portal/pages/rdp</targetPath>
+        <includes>
+          <include>iron-remote-desktop.js</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>src/main/npm/node_modules/@devolutions/iron-remote-desktop-rdp</directory>
+        <targetPath>io/usher/node/portal/pages/rdp</targetPath>
+        <includes>
+          <include>iron-remote-desktop-rdp.js</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -278,6 +303,19 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- The RDP client of the portal, as its lock file pins it. -->
+            <id>rdp-client</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <workingDirectory>src/main/npm</workingDirectory>
+              <commandlineArgs>ci --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error --fetch-timeout=60000 --fetch-retries=4</commandlineArgs>
+            </configuration>
+          </execution>
           <execution>
             <id>class-archive</id>
             <phase>package</phase>

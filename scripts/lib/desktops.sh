@@ -3,7 +3,7 @@
 #
 #   require_desktop_tools    # installs what is missing, after asking
 #   can_run_desktops         # status 0 if this machine could run them once the tools are there
-#   run_desktop_demo ROOT    # the demo itself
+#   run_desktop_demo ROOT STAY    # the demo itself
 
 DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage import socat openssl ip ss ps unshare nsenter)
 
@@ -56,11 +56,11 @@ install_without_services() {
   ((status == 0)) || exit "$status"
 }
 
-# Tells the story of real desktops: run_desktop_demo ROOT. Needs what scripts/build makes.
+# Tells the story of real desktops: run_desktop_demo ROOT true|false, whether to stay. Needs what scripts/build makes.
 run_desktop_demo() {
   local root="$1"
   rm -rf "$root/.usher/desktops"
   "$JAVA_HOME/bin/java" "-Dusher.home=$root/broker-node/target/usher" \
     -cp "$root/integration-tests/target/tools/lib/usher-tools.jar" \
-    io.usher.it.desktops.DesktopDemo "$root" "$root/.usher/desktops"
+    io.usher.it.desktops.DesktopDemo "$root" "$root/.usher/desktops" "$2"
 }

@@ -27,7 +27,7 @@ leave_to_owner() {
   local path made=()
   : "${root:?}"
   [[ "$(id -u)" == 0 ]] || return 0
-  for path in "$root"/.usher "$root"/target "$root"/*/target "$root"/integration-tests/src/test/browser/node_modules; do
+  for path in "$root"/.usher "$root"/target "$root"/*/target "$root"/*/src/{main/npm,test/browser}/node_modules; do
     [[ ! -e "$path" ]] || made+=("$path")
   done
   ((${#made[@]} == 0)) || chown -R --reference="$root/pom.xml" "${made[@]}"

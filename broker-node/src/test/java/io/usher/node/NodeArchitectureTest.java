@@ -41,6 +41,7 @@ class NodeArchitectureTest {
     private static final String GATEWAY = "io.usher.node.gateway..";
     private static final String HTTP = "io.usher.node.http..";
     private static final String PEER = "io.usher.node.peer..";
+    private static final String PORTAL = "io.usher.node.portal..";
     private static final String PRIMARY = "io.usher.node.primary..";
     private static final String REPLICATION = "io.usher.node.replication..";
     private static final String TELEMETRY = "io.usher.node.telemetry..";
@@ -71,7 +72,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule grpcStaysInApiAndClients = noClasses()
             .that()
-            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, ENROLLMENT, "io.usher.node.tls..", WIRE)
+            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, PORTAL, ENROLLMENT, "io.usher.node.tls..", WIRE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.grpc..")
@@ -85,6 +86,15 @@ class NodeArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
             .because("gateway and HTTP speak protocols of their own, and gRPC is given its threads in one place");
+
+    @ArchTest
+    static final ArchRule vertxStaysInThePortal = noClasses()
+            .that()
+            .resideOutsideOfPackage(PORTAL)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.vertx..")
+            .because("brokers, agents and commands do not pay for a web library with their memory and their start");
 
     @ArchTest
     static final ArchRule picocliStaysInCli = noClasses()
@@ -116,7 +126,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule publicMessagesStayAtTheDoor = noClasses()
             .that()
-            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, ENROLLMENT, HTTP)
+            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, PORTAL, ENROLLMENT, HTTP)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(PUBLIC_PROTO)
@@ -211,6 +221,9 @@ class NodeArchitectureTest {
     static final ArchRule bouncyCastleIsForTheAuthorityAlone = noClasses()
             .that()
             .resideOutsideOfPackage("io.usher.node.pki..")
+            // Reads and writes DER, and no more.
+            .and()
+            .doNotHaveFullyQualifiedName("io.usher.node.portal.rdp.CleanPath")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..")

@@ -122,7 +122,11 @@ public final class AssigningRouter implements Router {
             return new Direction.Away(refused.reason(), about(user) + ": " + refused.message());
         }
         Assignment assignment = ((SessionRequests.Answer.Granted) answer).assignment();
-        List<InetSocketAddress> addresses = addresses(assignment);
+        List<InetSocketAddress> addresses = endpoints(assignment).stream()
+                .map(Address::parse)
+                .map(address -> new InetSocketAddress(address.host(), address.port()))
+                .filter(address -> !address.isUnresolved())
+                .toList();
         return addresses.isEmpty()
                 ? new Direction.Away("unknown_host", about(user) + ": no address for " + assignment.getEndpoint())
                 : new Direction.To(
@@ -135,17 +139,12 @@ public final class AssigningRouter implements Router {
      * Direct routes in their order, or else the host's own endpoint. A route through a gateway could lead back to this
      * one.
      */
-    private static List<InetSocketAddress> addresses(Assignment assignment) {
+    public static List<String> endpoints(Assignment assignment) {
         List<String> direct = assignment.getRoutesList().stream()
                 .filter(route -> route.getKind() == Route.Kind.KIND_DIRECT)
                 .map(Route::getEndpoint)
                 .toList();
-        return (direct.isEmpty() ? List.of(assignment.getEndpoint()) : direct)
-                .stream()
-                        .map(Address::parse)
-                        .map(address -> new InetSocketAddress(address.host(), address.port()))
-                        .filter(address -> !address.isUnresolved())
-                        .toList();
+        return direct.isEmpty() ? List.of(assignment.getEndpoint()) : direct;
     }
 
     private static CompletionStage<Direction> away(String reason, String about) {

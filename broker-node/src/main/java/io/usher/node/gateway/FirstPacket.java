@@ -1,6 +1,7 @@
 package io.usher.node.gateway;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import java.util.Optional;
  *          Flag 08 announces correlation information of 36 bytes behind it.
  * </pre>
  */
-final class FirstPacket {
+public final class FirstPacket {
     /** Bytes before the text. */
     static final int HEADER_BYTES = 11;
     /** The length of the X.224 part is one byte, and 255 is reserved. */
@@ -49,6 +50,12 @@ final class FirstPacket {
         this.source = source;
         this.routing = routing;
         this.negotiation = Arrays.copyOf(negotiation, negotiation.length);
+    }
+
+    /** Returns the request of a client that has a ticket and offers TLS alone. */
+    public static byte[] offeringTls(String ticket) {
+        byte[] negotiation = {1, 0, NEGOTIATION_BYTES, 0, 1, 0, 0, 0};
+        return ByteBufUtil.getBytes(new FirstPacket(0, new Routing.None(), negotiation).routed(Optional.of(ticket)));
     }
 
     Routing routing() {

@@ -33,6 +33,12 @@ final class FirstPacketHandler extends ByteToMessageDecoder {
         context.channel().closeFuture().addListener(closed -> limit.cancel(false));
     }
 
+    /** Another handler has taken the connection. */
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+        done = true;
+    }
+
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (done) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * one IPv6 network of 64 bits count as one, since one machine may use them all. The number of connections is limited,
  * too, for each address and in total. Safe for use by several threads.
  */
-final class NamedUsers {
+public final class NamedUsers {
     /** A ticket lasts for 60 seconds at most, and its seat for another 12. */
     static final Duration SEAT_HELD = Duration.ofSeconds(75);
 
@@ -85,7 +85,7 @@ final class NamedUsers {
     }
 
     /** Returns the part of an address that counts as one machine. */
-    static String network(InetAddress client) {
+    public static String network(InetAddress client) {
         byte[] address = client.getAddress();
         return HexFormat.of()
                 .formatHex(client instanceof Inet6Address ? Arrays.copyOf(address, NETWORK_BYTES) : address);

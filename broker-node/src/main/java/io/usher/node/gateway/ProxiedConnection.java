@@ -205,7 +205,7 @@ final class ProxiedConnection {
         client.config().setAutoRead(true);
     }
 
-    private void stopWaiting() {
+    void stopWaiting() {
         if (waiting) {
             waiting = false;
             shared.counters().waitingGauge().decrementAndGet();

@@ -14,7 +14,9 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.usher.node.wire.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,14 @@ public final class RdpListener implements AutoCloseable {
     private final ChannelGroup clients;
     private final ListenerCounters counters;
 
+    /**
+     * Where the connections of a listener go.
+     *
+     * @param router decides about RDP clients
+     * @param webServer the socket of a web server that takes all other connections, with the PROXY protocol
+     */
+    public record Destinations(Router router, Optional<Path> webServer) {}
+
     /** What all connections share. */
     record Shared(
             AcceptedClients accepted,
@@ -47,7 +57,8 @@ public final class RdpListener implements AutoCloseable {
             WaitingClients waiting,
             ConnectionThrottle throttle,
             Refusals refusals,
-            ListenerCounters counters) {}
+            ListenerCounters counters,
+            Optional<BrowserHandler.Backend> browsers) {}
 
     private RdpListener(EventLoopGroup group, Channel listener, ChannelGroup clients, ListenerCounters counters) {
         this.group = group;
@@ -88,15 +99,31 @@ public final class RdpListener implements AutoCloseable {
             int waitingPerAddress,
             Router router)
             throws IOException {
+        return open(listen, accepted, limits, waitingPerAddress, new Destinations(router, Optional.empty()));
+    }
+
+    /** Opens a listener that browsers may share with RDP clients. */
+    public static RdpListener open(
+            InetSocketAddress listen,
+            AcceptedClients accepted,
+            ListenerSettings.Limits limits,
+            int waitingPerAddress,
+            Destinations destinations)
+            throws IOException {
         ListenerCounters counters = new ListenerCounters();
         Shared shared = new Shared(
                 accepted,
                 limits,
-                router,
+                destinations.router(),
                 new WaitingClients(waitingPerAddress),
                 new ConnectionThrottle(limits.starting()),
                 new Refusals(counters),
-                counters);
+                counters,
+                destinations.webServer().map(socket -> BrowserHandler.Backend.at(socket, waitingPerAddress)));
+        return bind(listen, shared);
+    }
+
+    private static RdpListener bind(InetSocketAddress listen, Shared shared) throws IOException {
         ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         EventLoopGroup group = Sockets.threads(THREADS, new DefaultThreadFactory("rdp-listener"));
         ServerBootstrap listening = new ServerBootstrap();
@@ -119,7 +146,7 @@ public final class RdpListener implements AutoCloseable {
                 .ifPresent(why -> LOG.warn(
                         "a client that vanishes while data is in flight to it counts as connected for 15 minutes: {}",
                         why));
-        return new RdpListener(group, binding.channel(), clients, counters);
+        return new RdpListener(group, binding.channel(), clients, shared.counters());
     }
 
     /** Returns the address listened on. */
@@ -174,6 +201,9 @@ public final class RdpListener implements AutoCloseable {
                 return;
             }
             clients.add(client);
+            shared.browsers()
+                    .ifPresent(backend ->
+                            client.pipeline().addLast(new BrowserHandler(backend, connection, shared.refusals())));
             long firstPacketNanos = limits.firstPacket().toNanos();
             client.pipeline().addLast(new FirstPacketHandler(connection, shared.refusals(), firstPacketNanos));
         }

@@ -3,16 +3,21 @@ package io.usher.node.host;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.node.config.Address;
 import io.usher.node.config.GatewayConfig;
+import io.usher.node.config.PortalConfig;
 import io.usher.node.config.PublishedPort;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.enrollment.PortalRenewal;
 import io.usher.node.gateway.AcceptedClients;
 import io.usher.node.gateway.AssigningRouter;
+import io.usher.node.gateway.BrokerCalls;
+import io.usher.node.gateway.Direction;
 import io.usher.node.gateway.ListenerSettings;
 import io.usher.node.gateway.RdpListener;
+import io.usher.node.gateway.Router;
 import io.usher.node.gateway.SessionRequests;
 import io.usher.node.http.GatewayMetrics;
 import io.usher.node.http.MonitoringPort;
+import io.usher.node.portal.Portal;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
@@ -23,11 +28,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A gateway process: one RDP listener for each published port. Closing it ends every connection through it. */
+/**
+ * A gateway process: one RDP listener for each published port, and the portal. Closing it ends every connection through
+ * it.
+ */
 public final class GatewayProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayProcess.class);
 
@@ -41,12 +50,18 @@ public final class GatewayProcess implements AutoCloseable {
     private static final ListenerSettings.Limits LIMITS = new ListenerSettings.Limits(
             Duration.ofSeconds(5), ASSIGNMENT.plusSeconds(2), Duration.ofSeconds(25), 256, 4096, 4096);
 
+    /** As many users, with the connections that their browsers keep for pages. */
+    private static final ListenerSettings.Limits PORTAL_LIMITS = new ListenerSettings.Limits(
+            LIMITS.firstPacket(), LIMITS.decision(), LIMITS.connect(), 1024, 16_384, LIMITS.starting());
+
     /** A client may reconnect before its first connection has ended. */
     private static final int FEWEST_WAITING = 8;
 
     private final BrokerConnections connections;
     private final List<RdpListener> listeners = new ArrayList<>();
     private final List<GatewayMetrics.Port> measured = new ArrayList<>();
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private Optional<Portal> portal = Optional.empty();
     private Optional<AgentlessHosts> agentless = Optional.empty();
     private Optional<MonitoringPort> monitoring = Optional.empty();
 
@@ -64,7 +79,7 @@ public final class GatewayProcess implements AutoCloseable {
         GatewayProcess node = start(config);
         CertificateRenewal.of(config.tls(), config.brokers(), config.site()).ifPresent(CertificateRenewal::repeat);
         ServiceManager.ready("accepts clients at "
-                + config.ports().stream().map(port -> port.listen().toString()).collect(Collectors.joining(", ")));
+                + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
     }
 
@@ -79,9 +94,14 @@ public final class GatewayProcess implements AutoCloseable {
         try {
             List<String> brokers =
                     config.brokers().stream().map(Address::toString).toList();
-            SessionRequests requests = new SessionRequests(node.connections, brokers, ASSIGNMENT);
+            BrokerCalls calls = new BrokerCalls(node.connections, brokers, ASSIGNMENT);
             for (PublishedPort port : config.ports()) {
-                node.open(port, config, requests);
+                Router router = router(port.resource(), config, calls);
+                node.listen(port, config, new RdpListener.Destinations(router, Optional.empty()));
+                LOG.info("clients get {} at {}", port.resource(), port.listen());
+            }
+            if (config.portal().isPresent()) {
+                node.openPortal(config.portal().get(), config, calls);
             }
             if (config.agentless().isPresent()) {
                 node.agentless = Optional.of(AgentlessHosts.start(new AgentlessHosts.Settings(
@@ -100,27 +120,44 @@ public final class GatewayProcess implements AutoCloseable {
         }
     }
 
-    private void open(PublishedPort port, GatewayConfig config, SessionRequests requests) throws IOException {
+    private static Router router(String resource, GatewayConfig config, BrokerCalls calls) {
         AssigningRouter.Settings settings = new AssigningRouter.Settings(
-                "resources/" + port.resource(),
+                "resources/" + resource,
                 config.name(),
                 config.users().keepDomain(),
                 config.users().perAddress());
+        return new AssigningRouter(settings, new SessionRequests(calls));
+    }
+
+    private void openPortal(PortalConfig settings, GatewayConfig config, BrokerCalls calls) throws IOException {
+        Portal opened = Portal.open(settings, config.name(), calls, registry);
+        portal = Optional.of(opened);
+        Router router = settings.resource()
+                .map(resource -> router(resource, config, calls))
+                .orElse((routing, client) -> CompletableFuture.completedFuture(
+                        new Direction.Away("no_resource", "RDP clients at the portal need portal.resource")));
+        listen(
+                new PublishedPort(settings.listen(), settings.resource().orElse("")),
+                config,
+                new RdpListener.Destinations(router, Optional.of(opened.socket())));
+        LOG.info("the portal is at {}://{}/", settings.tls().isPresent() ? "https" : "http", settings.listen());
+    }
+
+    private void listen(PublishedPort port, GatewayConfig config, RdpListener.Destinations destinations)
+            throws IOException {
         InetSocketAddress listen =
                 new InetSocketAddress(port.listen().host(), port.listen().port());
-        int waitingPerAddress = Math.max(FEWEST_WAITING, settings.usersPerAddress());
+        int waitingPerAddress = Math.max(FEWEST_WAITING, config.users().perAddress());
         AcceptedClients accepted = new AcceptedClients(
                 config.clients().withoutTls(), config.clients().balancers());
-        RdpListener listener =
-                RdpListener.open(listen, accepted, LIMITS, waitingPerAddress, new AssigningRouter(settings, requests));
+        ListenerSettings.Limits limits = destinations.webServer().isPresent() ? PORTAL_LIMITS : LIMITS;
+        RdpListener listener = RdpListener.open(listen, accepted, limits, waitingPerAddress, destinations);
         listeners.add(listener);
         measured.add(new GatewayMetrics.Port(port.listen().toString(), port.resource(), listener.counters()));
-        LOG.info("clients get {} at {}", port.resource(), port.listen());
     }
 
     /** The configuration has been checked: the address is on loopback. A gateway whose ports are open is ready. */
     private void monitor(Address listen) throws IOException {
-        PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(new GatewayMetrics(measured));
         monitoring = Optional.of(MonitoringPort.open(
                 new InetSocketAddress(listen.host(), listen.port()),
@@ -137,6 +174,7 @@ public final class GatewayProcess implements AutoCloseable {
     public void close() {
         monitoring.ifPresent(MonitoringPort::close);
         listeners.forEach(RdpListener::close);
+        portal.ifPresent(Portal::close);
         agentless.ifPresent(AgentlessHosts::close);
         connections.close();
     }

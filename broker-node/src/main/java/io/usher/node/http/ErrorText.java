@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /** Translates errors of gRPC into those of the Connect protocol: a JSON object and an HTTP status. */
-final class ErrorText {
+public final class ErrorText {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -37,7 +37,7 @@ final class ErrorText {
     private ErrorText() {}
 
     /** Returns the HTTP status that the protocol defines for a code. */
-    static int httpStatus(Status error) {
+    public static int httpStatus(Status error) {
         return switch (code(error)) {
             case CANCELLED -> 499;
             case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;
@@ -54,7 +54,7 @@ final class ErrorText {
     }
 
     /** Returns the JSON object: code, message, and details, each in binary form and where possible as text. */
-    static String of(Status error) {
+    public static String of(Status error) {
         ObjectNode text = JSON.createObjectNode();
         text.put("code", word(code(error)));
         text.put("message", error.getMessage());

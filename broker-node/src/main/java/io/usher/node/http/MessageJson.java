@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Messages of the API as the JSON that Protocol Buffers define. */
-final class MessageJson {
+public final class MessageJson {
 
     /** Messages of the API nest a few levels deep. */
     private static final int DEEPEST = 32;
@@ -36,7 +36,7 @@ final class MessageJson {
 
     private MessageJson() {}
 
-    static String print(Message message) {
+    public static String print(Message message) {
         try {
             return PRINTER.print(message);
         } catch (InvalidProtocolBufferException e) {
@@ -51,7 +51,7 @@ final class MessageJson {
      * @throws InvalidFieldsException if it is no JSON in UTF-8, or has an unknown field: ignoring a mistyped field
      *     would drop a change that the caller meant to make
      */
-    static Message read(byte[] json, Message kind) {
+    public static Message read(byte[] json, Message kind) {
         Message.Builder message = kind.newBuilderForType();
         try {
             String text = StandardCharsets.UTF_8

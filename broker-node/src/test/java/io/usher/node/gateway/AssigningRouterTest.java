@@ -207,7 +207,7 @@ class AssigningRouterTest {
                     .asRuntimeException();
         });
 
-        assertThat(new SessionRequests(connections, List.of(refusing), Duration.ofSeconds(60))
+        assertThat(new SessionRequests(new BrokerCalls(connections, List.of(refusing), Duration.ofSeconds(60)))
                         .ask(AssignSessionRequest.getDefaultInstance())
                         .toCompletableFuture()
                         .get(60, TimeUnit.SECONDS))
@@ -349,7 +349,7 @@ class AssigningRouterTest {
     }
 
     private RdpListener open(AssigningRouter.Settings settings, Duration limit, String... brokers) throws IOException {
-        SessionRequests sessions = new SessionRequests(connections, List.of(brokers), limit);
+        SessionRequests sessions = new SessionRequests(new BrokerCalls(connections, List.of(brokers), limit));
         InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         RdpListener listener = RdpListener.open(
                 listen, AcceptedClients.USUAL, LIMITS, LIMITS.waiting(), new AssigningRouter(settings, sessions));

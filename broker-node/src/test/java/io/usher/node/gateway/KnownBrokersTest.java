@@ -43,12 +43,13 @@ class KnownBrokersTest {
     void aGatewayGoesOnWithABrokerThatCameLaterWhenTheOneOfItsConfigurationIsGone() throws Exception {
         Server first = broker("first");
         Server later = broker("later");
-        SessionRequests requests = new SessionRequests(connections, List.of(address(first)), Duration.ofSeconds(30));
+        BrokerCalls calls = new BrokerCalls(connections, List.of(address(first)), Duration.ofSeconds(30));
+        SessionRequests requests = new SessionRequests(calls);
         named.add(address(first));
         named.add(address(later));
 
         assertThat(session(requests)).isEqualTo("first");
-        await().atMost(Duration.ofSeconds(30)).until(() -> requests.brokers().size() == 2);
+        await().atMost(Duration.ofSeconds(30)).until(() -> calls.brokers().size() == 2);
         first.shutdownNow();
 
         assertThat(session(requests)).isEqualTo("later");

@@ -77,17 +77,27 @@ final class DesktopSite {
 
     /** Starts a gateway on a host whose agent runs, and returns its address for clients. */
     String startGateway(DesktopHost host) {
-        String known =
-                brokers.stream().map(broker -> "127.0.0.1:" + broker.port()).collect(Collectors.joining(","));
-        host.start(
-                "gateway",
-                List.of(
-                        home.resolve("bin/usher").toString(),
-                        "gateway",
-                        "--ports=" + host.gateway() + "=" + RESOURCE,
-                        "--brokers=" + known));
+        host.start("gateway", gatewayCommand("--ports=" + host.gateway() + "=" + RESOURCE));
         Waiting.until("the gateway listens", LIMIT, () -> host.isListening(DesktopHost.GATEWAY_PORT));
         return host.gateway();
+    }
+
+    /** Returns the command line of a gateway of this site. */
+    List<String> gatewayCommand(String option) {
+        String known =
+                brokers.stream().map(broker -> "127.0.0.1:" + broker.port()).collect(Collectors.joining(","));
+        return List.of(home.resolve("bin/usher").toString(), "gateway", option, "--brokers=" + known);
+    }
+
+    /** Has clients reach a host at another address. */
+    void route(DesktopHost host, String endpoint) {
+        usher.run("host", "update", host.name(), "--route=direct=" + endpoint);
+    }
+
+    /** Gives the desktop a name for its tile, and makes a user an administrator. */
+    void furnishPortal(LabUser administrator) {
+        usher.run("resource", "update", RESOURCE, "--display-name=Office desktop");
+        usher.run("role", "grant", "admin", "user:" + administrator.name());
     }
 
     /** Waits until a host is up. */

@@ -111,6 +111,17 @@ public final class DesktopStory {
         tell.accept("all brokers are up again and have the same state");
     }
 
+    /** Opens a portal for the hosts of a story that was told, and returns its address. */
+    String openPortal(DesktopPortals portals) {
+        hosts.forEach(portals::reach);
+        site.furnishPortal(alice);
+        return "http://127.0.0.1:" + portals.start("portal", "", "").port() + "/";
+    }
+
+    DesktopSite site() {
+        return site;
+    }
+
     private void prepare() {
         cluster.awaitPrimary();
         site.publish();

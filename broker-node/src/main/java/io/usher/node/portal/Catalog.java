@@ -1,0 +1,114 @@
+package io.usher.node.portal;
+
+import com.google.common.collect.ImmutableList;
+import io.usher.node.gateway.BrokerCalls;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.ListSessionsResponse;
+import io.usher.proto.v1.ListUserResourcesRequest;
+import io.usher.proto.v1.Resource;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.UserResource;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** The desktops and applications that a person may use. Thread-safe. */
+final class Catalog {
+    /** So many resources with the largest pictures fit a message. */
+    private static final int PAGE = 40;
+
+    private static final List<Session.State> RUNNING =
+            List.of(Session.State.STATE_ACTIVE, Session.State.STATE_IDLE, Session.State.STATE_DISCONNECTED);
+
+    private final BrokerCalls brokers;
+    private final String gateway;
+
+    /** @param gateway name of this gateway, for filtering rules */
+    Catalog(BrokerCalls brokers, String gateway) {
+        this.brokers = brokers;
+        this.gateway = gateway;
+    }
+
+    String gateway() {
+        return gateway;
+    }
+
+    /** Returns a tile for each resource. */
+    Future<JsonObject> tiles(Exchange exchange, Visitor visitor) {
+        ListSessionsRequest request =
+                ListSessionsRequest.newBuilder().setUser(visitor.user()).build();
+        Future<ListSessionsResponse> sessions =
+                exchange.after(brokers.call(SessionServiceGrpc.getListSessionsMethod(), request));
+        return resources(exchange, visitor)
+                .compose(resources -> sessions.map(found -> {
+                    JsonArray tiles = new JsonArray();
+                    resources.forEach(resource -> tiles.add(tile(resource, found.getSessionsList())));
+                    return JsonObject.of("tiles", tiles);
+                }));
+    }
+
+    /** Returns one resource by its id. */
+    Future<UserResource> resource(Exchange exchange, Visitor visitor, String id) {
+        return resources(exchange, visitor)
+                .map(resources -> resources.stream()
+                        .filter(resource -> id(resource).equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new PortalException(
+                                404, "resource_not_found", "expected a resource that is in the list")));
+    }
+
+    private Future<List<UserResource>> resources(Exchange exchange, Visitor visitor) {
+        ListUserResourcesRequest.Builder request = ListUserResourcesRequest.newBuilder()
+                .setUser(visitor.user())
+                .addAllGroups(visitor.signIn().getGroupsList())
+                .setClientAddress(exchange.client().getHostAddress())
+                .setGateway(gateway)
+                .setPageSize(PAGE);
+        return pages(exchange, request, ImmutableList.builder());
+    }
+
+    private Future<List<UserResource>> pages(
+            Exchange exchange, ListUserResourcesRequest.Builder request, ImmutableList.Builder<UserResource> found) {
+        return exchange.after(brokers.call(ResourceServiceGrpc.getListUserResourcesMethod(), request.build()))
+                .compose(page -> {
+                    found.addAll(page.getResourcesList());
+                    return page.getNextPageToken().isEmpty()
+                            ? Future.succeededFuture(found.build())
+                            : pages(exchange, request.setPageToken(page.getNextPageToken()), found);
+                });
+    }
+
+    private static JsonObject tile(UserResource resource, List<Session> sessions) {
+        boolean isRunning = sessions.stream()
+                .filter(session -> RUNNING.contains(session.getState()))
+                .anyMatch(session -> session.getResource().equals(resource.getResource())
+                        || session.getFurtherResourcesList().contains(resource.getResource()));
+        JsonObject tile = JsonObject.of(
+                "id",
+                id(resource),
+                "name",
+                name(resource),
+                "kind",
+                resource.getKind() == Resource.Kind.KIND_APPLICATION ? "application" : "desktop",
+                "icon",
+                resource.getIcon(),
+                "folders",
+                new JsonArray(List.copyOf(resource.getFolderPathList())),
+                "running",
+                isRunning);
+        return resource.getState() == Resource.State.STATE_MAINTENANCE
+                ? tile.put("maintenance", resource.getMaintenanceMessage())
+                : tile;
+    }
+
+    static String name(UserResource resource) {
+        return resource.getDisplayName().isEmpty() ? id(resource) : resource.getDisplayName();
+    }
+
+    private static String id(UserResource resource) {
+        return resource.getResource().substring(resource.getResource().indexOf('/') + 1);
+    }
+}

@@ -1,0 +1,132 @@
+package io.usher.node.portal;
+
+import com.google.common.hash.HashCode;
+import com.google.common.primitives.Ints;
+import io.usher.node.config.Address;
+import io.usher.node.gateway.BrokerCalls;
+import io.usher.node.portal.rdp.DesktopRelay;
+import io.usher.node.portal.rdp.Destination;
+import io.usher.node.portal.rdp.HostConnector;
+import io.usher.node.portal.rdp.LogonData;
+import io.usher.node.portal.rdp.RelayException;
+import io.usher.proto.v1.LogonServiceGrpc;
+import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.PrepareLogonResponse;
+import io.usher.proto.v1.SignIn;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The WebSocket of a desktop: lasts as long as its sign-in, and leads where its launch says. Thread-safe. */
+record DesktopRoute(
+        BrokerCalls brokers, SignInCookies cookies, HostConnector connector, Replies replies, PortalMetrics metrics)
+        implements Handler<RoutingContext> {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopRoute.class);
+
+    private static final int US_KEYBOARD = 0x409;
+
+    @Override
+    public void handle(RoutingContext context) {
+        Exchange exchange = new Exchange(context);
+        if (!context.request().canUpgradeToWebSocket()) {
+            throw PortalException.malformed("a WebSocket");
+        }
+        // The upgrade needs the end of the request, which would pass while the brokers are asked.
+        context.request().pause();
+        cookies.require(exchange)
+                .andThen(asked -> context.request().resume())
+                .compose(visitor -> context.request()
+                        .toWebSocket()
+                        .onSuccess(socket -> new DesktopRelay(
+                                        context.vertx(), socket, connector, new Tab(this, exchange, visitor))
+                                .start()))
+                .onFailure(context::fail);
+    }
+
+    private static final class Tab implements DesktopRelay.Admission {
+        private final DesktopRoute route;
+        private final Exchange exchange;
+        private final Visitor visitor;
+        private Optional<Launch> opened = Optional.empty();
+
+        Tab(DesktopRoute route, Exchange exchange, Visitor visitor) {
+            this.route = route;
+            this.exchange = exchange;
+            this.visitor = visitor;
+            route.metrics().desktopOpened();
+        }
+
+        @Override
+        public Future<Destination> open(String token) {
+            return Future.succeededFuture(token)
+                    .map(text -> Launch.open(visitor, text))
+                    .compose(this::prepare)
+                    .recover(cause -> {
+                        PortalException refusal = route.replies().refusal(exchange, cause);
+                        return Future.failedFuture(
+                                new RelayException(refusal.reason(), String.valueOf(refusal.getMessage())));
+                    });
+        }
+
+        /** A certificate proves a member of staff, and not the owner of the account that has the same name. */
+        private Future<Destination> prepare(Launch launch) {
+            opened = Optional.of(launch);
+            PrepareLogonRequest request = PrepareLogonRequest.newBuilder()
+                    .setSession(launch.session())
+                    .setOneTimePassword(visitor.signIn().getMethod() == SignIn.Method.METHOD_OPENID_CONNECT)
+                    .build();
+            return exchange.after(route.brokers().call(LogonServiceGrpc.getPrepareLogonMethod(), request))
+                    .map(host -> destination(launch, host));
+        }
+
+        private Destination destination(Launch launch, PrepareLogonResponse host) {
+            String typed = visitor.secrets().password();
+            int keyboard = exchange.context().queryParam("keyboard").stream()
+                    .findFirst()
+                    .map(Ints::tryParse)
+                    .orElse(US_KEYBOARD);
+            LOG.info(
+                    "admitted client={} session={} to={}",
+                    exchange.client().getHostAddress(),
+                    launch.session(),
+                    launch.endpoints());
+            return new Destination(
+                    launch.endpoints().stream().map(Address::parse).toList(),
+                    launch.ticket(),
+                    HashCode.fromBytes(host.getCertificateSha256().toByteArray()),
+                    new LogonData(
+                            host.getAccount(),
+                            typed.isEmpty() ? host.getOneTimePassword() : typed,
+                            launch.commandLine(),
+                            keyboard));
+        }
+
+        /** A desktop goes on while no broker answers. */
+        @Override
+        public Future<Void> check() {
+            return route.cookies()
+                    .find(exchange)
+                    .compose(still -> still.isEmpty()
+                            ? Future.failedFuture(new RelayException("unauthenticated", "the sign-in has ended"))
+                            : LaunchState.of(opened.orElseThrow(), exchange, route.brokers()))
+                    .<Void>compose(state -> state == LaunchState.HOST_LOST
+                            ? Future.failedFuture(new RelayException(state.word(), "the site has lost the host"))
+                            : Future.succeededFuture())
+                    .recover(cause -> {
+                        if (cause instanceof RelayException) {
+                            return Future.failedFuture(cause);
+                        }
+                        LOG.debug("no broker says whether the desktop of {} may go on", visitor, cause);
+                        return Future.succeededFuture();
+                    });
+        }
+
+        @Override
+        public void ended() {
+            route.metrics().desktopClosed();
+        }
+    }
+}

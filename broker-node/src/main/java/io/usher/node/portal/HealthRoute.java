@@ -1,0 +1,44 @@
+package io.usher.node.portal;
+
+import com.google.common.base.Suppliers;
+import io.usher.node.gateway.BrokerCalls;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.SessionServiceGrpc;
+import io.vertx.core.Handler;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Tells load balancers whether people would get desktops here: a read as the gateway has to succeed, which takes a
+ * broker in reach, a primary with a majority, and the gateway's certificate and role. Thread-safe.
+ */
+final class HealthRoute implements Handler<RoutingContext> {
+    /** Longer than an election, so that no address moves because of one. */
+    private static final Duration LIMIT = Duration.ofSeconds(3);
+    /** Anybody may ask, so one answer of the brokers serves all for this long. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private final Supplier<CompletionStage<?>> read;
+
+    HealthRoute(BrokerCalls brokers) {
+        ListSessionsRequest request =
+                ListSessionsRequest.newBuilder().setUser("health-check").build();
+        this.read = Suppliers.memoizeWithExpiration(
+                () -> brokers.within(LIMIT).call(SessionServiceGrpc.getListSessionsMethod(), request), FRESH);
+    }
+
+    @Override
+    public void handle(RoutingContext context) {
+        new Exchange(context)
+                .after(read.get())
+                .onComplete(answer -> context.response()
+                        .setStatusCode(answer.succeeded() ? 200 : 503)
+                        .putHeader("content-type", "text/plain")
+                        .end(
+                                answer.succeeded()
+                                        ? "ok\n"
+                                        : "no broker serves: " + BrokerCalls.reason(answer.cause()) + "\n"));
+    }
+}

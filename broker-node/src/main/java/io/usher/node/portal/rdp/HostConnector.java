@@ -1,0 +1,113 @@
+package io.usher.node.portal.rdp;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.usher.node.config.Address;
+import io.usher.node.gateway.FirstPacket;
+import io.usher.node.wire.Sockets;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import java.security.cert.CertificateEncodingException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** Connects to session hosts: through the door with a ticket, then TLS, with the certificate that the agent named. */
+public final class HostConnector {
+    private static final int CONNECT_MILLIS = 5_000;
+    /** A door waits for its own decision and for xrdp, and admits clients in turn. */
+    private static final int ANSWER_SECONDS = 25;
+
+    private static final int CONFIRM_BYTES = 19;
+    private static final int NEGOTIATION = 11;
+    private static final int NEGOTIATED = 2;
+    private static final int SELECTED_PROTOCOL = 15;
+    private static final int TLS = 1;
+
+    private final NetClient client;
+
+    /**
+     * A connection on which the next byte is the first one inside TLS.
+     *
+     * @param answer tells the browser so
+     */
+    record Connected(NetSocket socket, Buffer answer) {}
+
+    /** Creates a connector. */
+    public HostConnector(Vertx vertx) {
+        // Session hosts sign their own certificates, so no authority and no name says anything. The certificate is
+        // compared with the agent's word after the handshake, before a byte is sent.
+        this.client = vertx.createNetClient(new NetClientOptions()
+                .setConnectTimeout(CONNECT_MILLIS)
+                .setTrustAll(true)
+                .setHostnameVerificationAlgorithm(""));
+    }
+
+    Future<Connected> connect(Destination destination) {
+        return open(destination.addresses())
+                .compose(socket -> negotiate(socket, destination.ticket())
+                        .compose(confirm -> socket.upgradeToSsl().map(secured -> checked(socket, confirm, destination)))
+                        .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+                        .onFailure(cause -> socket.close()))
+                .recover(cause -> Future.failedFuture(
+                        cause instanceof RelayException
+                                ? cause
+                                : new RelayException(
+                                        "host_unreachable", destination.addresses() + ": " + Sockets.words(cause))));
+    }
+
+    private Future<NetSocket> open(List<Address> addresses) {
+        Future<NetSocket> first =
+                client.connect(addresses.get(0).port(), addresses.get(0).host());
+        return addresses.size() == 1 ? first : first.recover(cause -> open(addresses.subList(1, addresses.size())));
+    }
+
+    /** Returns the host's X.224 connection confirm. */
+    private static Future<Buffer> negotiate(NetSocket socket, String ticket) {
+        Promise<Buffer> confirmed = Promise.promise();
+        Buffer confirm = Buffer.buffer();
+        socket.exceptionHandler(confirmed::tryFail);
+        socket.closeHandler(closed -> confirmed.tryFail("the door closed the connection; the agent's log says why"));
+        socket.handler(bytes -> {
+            if (confirmed.future().isComplete() || confirm.appendBuffer(bytes).length() < NEGOTIATION) {
+                return;
+            }
+            boolean hasNegotiation = confirm.getUnsignedShort(2) == CONFIRM_BYTES;
+            if (hasNegotiation && confirm.length() < CONFIRM_BYTES) {
+                return;
+            }
+            if (hasNegotiation
+                    && confirm.getByte(NEGOTIATION) == NEGOTIATED
+                    && confirm.getIntLE(SELECTED_PROTOCOL) == TLS) {
+                confirmed.tryComplete(confirm);
+            } else {
+                confirmed.tryFail(new RelayException(
+                        "host_needs_client",
+                        "expected the host to take TLS, found that it requires NLA or has no TLS"));
+            }
+        });
+        socket.write(Buffer.buffer(FirstPacket.offeringTls(ticket))).onFailure(confirmed::tryFail);
+        return confirmed.future();
+    }
+
+    private static Connected checked(NetSocket socket, Buffer confirm, Destination destination) {
+        try {
+            byte[] certificate = socket.peerCertificates().get(0).getEncoded();
+            HashCode shown = Hashing.sha256().hashBytes(certificate);
+            if (!shown.equals(destination.certificate())) {
+                throw new RelayException(
+                        "host_certificate",
+                        "expected the certificate with SHA-256 " + destination.certificate() + " at "
+                                + socket.remoteAddress() + ", as the host's agent says, found " + shown);
+            }
+            return new Connected(socket, Buffer.buffer(CleanPath.connected(confirm.getBytes(), certificate)));
+        } catch (SSLPeerUnverifiedException | CertificateEncodingException e) {
+            throw new RelayException("host_certificate", "the host shows no certificate: " + e.getMessage());
+        }
+    }
+}

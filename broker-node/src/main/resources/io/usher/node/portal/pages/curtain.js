@@ -1,0 +1,39 @@
+// What the desktop's page says while there is no desktop to see.
+import { byId } from "./dom.js";
+
+function say(headline, detail) {
+  byId("curtain").hidden = false;
+  byId("screen").inert = true;
+  // Screen readers would read the same text again.
+  for (const [id, words] of [["headline", headline], ["detail", detail]]) {
+    if (byId(id).textContent !== words) {
+      byId(id).textContent = words;
+    }
+  }
+}
+
+export function showProgress(headline, detail = "") {
+  say(headline, detail);
+  byId("spinner").hidden = false;
+  byId("action").hidden = true;
+}
+
+// Resolves when the user has chosen the action.
+export function offer(headline, detail, action) {
+  say(headline, detail);
+  byId("spinner").hidden = true;
+  const button = byId("action");
+  button.textContent = action;
+  button.hidden = false;
+  // Not the button: a user who is still typing would press it.
+  byId("headline").focus();
+  return new Promise((resolve) => {
+    button.onclick = resolve;
+  });
+}
+
+export function lift() {
+  byId("curtain").hidden = true;
+  byId("screen").inert = false;
+  byId("headline").textContent = byId("detail").textContent = "";
+}
