@@ -1,7 +1,9 @@
 // What the console makes of a broker's answers. ConsoleAnswersTest runs this with Node, beside the console's scripts.
 import assert from "node:assert/strict";
+import * as audit from "./audit.js";
 import { explained } from "./decision.js";
-import { find } from "./found.js";
+import { groupsOf } from "./publish.js";
+import { find } from "./search.js";
 import { leadership, troubles } from "./health.js";
 
 // What a browser has and the scripts use.
@@ -15,7 +17,10 @@ for (const [name, value] of Object.entries(BROWSER)) {
 }
 
 // The users 4711-12, s-1-2 and 0042-12 have a session each, and there is the decision 41-0.
-function answer(method, { name, user, host }) {
+function answer(method, { name, user, host, ...request }) {
+  if (method === "ListAuditEntries") {
+    return new Response(JSON.stringify(auditPage(request)));
+  }
   if (method === "GetHost" && name === "hosts/h7") {
     return new Response(JSON.stringify({ host: { name, pool: "pools/office", sessionCount: 1 } }));
   }
@@ -32,6 +37,30 @@ function answer(method, { name, user, host }) {
   // No id begins with a zero.
   const code = name.includes("/0") ? "invalid_argument" : "not_found";
   return new Response(JSON.stringify({ code, message: name }), { status: code === "not_found" ? 404 : 400 });
+}
+
+// 2,500 changes, all of last month.
+const changes = Array.from({ length: 2500 }, (unused, index) => ({ position: `${index + 1}-0` }));
+
+function auditPage({ startTime, afterRevision = 0, pageToken, pageSize }) {
+  const from = Date.parse(startTime) > Date.now() - 30 * 86_400_000 ? changes.length : +pageToken || afterRevision;
+  const to = from + pageSize;
+  return { entries: changes.slice(from, to), nextPageToken: to < changes.length ? `${to}` : "" };
+}
+
+const ends = (entries) => [entries.length, entries[0].position, entries.at(-1).position];
+const newest = await audit.read();
+assert.deepEqual(ends(newest), [50, "2500-0", "2451-0"], "the newest changes, however old they are");
+changes.push({ position: "2501-0" });
+assert.deepEqual(ends(await audit.read({}, {}, newest)), [50, "2501-0", "2452-0"], "and what has come since");
+
+const staff = { kind: "KIND_GROUP", objects: ["staff"] };
+const ruled = (...criteria) =>
+  ({ filterRules: [{ effect: "FILTER_EFFECT_ALLOW", criteria }], defaultEffect: "FILTER_EFFECT_DENY" });
+assert.deepEqual(groupsOf(ruled(staff)), ["staff"]);
+const closed = { ...ruled(), filterRules: [] };
+for (const more of [ruled(), ruled({ ...staff, negated: true }), ruled(staff, staff), closed]) {
+  assert.equal(groupsOf(more), null, "the form leaves rules alone that it cannot show");
 }
 
 for (const user of ["4711-12", "s-1-2", "0042-12"]) {

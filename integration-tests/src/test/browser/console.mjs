@@ -1,10 +1,204 @@
-// The console of a real broker in Chromium. Argument: the console's address.
+// A day in the console of a real broker without TLS. Argument: its address. The hosts h-1 to h-3 join the pool office.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { newPage, withBrowser } from "./browser.mjs";
+import { Site } from "./site.mjs";
 
+const HOSTILE = "<img src=x onerror=alert(1)>'\"$(id) שלום";
+
+const address = process.argv[2];
+const site = new Site(address);
+
+const button = (page, name) => page.getByRole("button", { name });
+const dialog = (page) => page.getByRole("dialog");
+const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
+const visit = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
+
+async function confirm(page, verb) {
+  await dialog(page).getByRole("button", { name: verb, exact: true }).click();
+  await dialog(page).waitFor({ state: "hidden" });
+}
+
+async function search(page, text) {
+  await page.getByRole("searchbox", { name: "User, host" }).fill(text);
+  await page.keyboard.press("Enter");
+}
+
+async function aNewSitePublishesItsFirstDesktop(page) {
+  await page.getByRole("heading", { name: "Welcome to it" }).waitFor();
+  await button(page, "Publish").click();
+  await page.getByLabel("Id", { exact: true }).fill("Not an id");
+  await dialog(page).getByText("This would not work.").waitFor();
+  assert.ok(await button(dialog(page), "Publish").isDisabled());
+  await page.getByLabel("Id", { exact: true }).fill("desktop");
+  await page.getByLabel("Name for users").fill("Anna's <b>desk</b>");
+  await dialog(page).getByText("The dry run passed").waitFor();
+  assert.equal(await dialog(page).locator("code").textContent(),
+    "usher resource create desktop --kind=desktop --display-name='Anna'\\''s <b>desk</b>' --pool=office");
+  assert.deepEqual((await site.call("ResourceService/ListResources")).resources, [], "a dry run changes nothing");
+  await confirm(page, "Publish");
+  await page.getByRole("region", { name: "Pools" }).waitFor();
+  await page.getByRole("heading", { name: "Welcome" }).waitFor({ state: "hidden" });
+}
+
+async function theHelpDeskHelpsAUserWithAHostileName(page) {
+  await site.logOn({ user: HOSTILE, resource: "resources/desktop", clientName: "<script>alert(2)</script>" });
+  await site.until("SessionService/ListSessions", {}, ({ sessions }) => sessions[0].state === "STATE_ACTIVE");
+  await search(page, HOSTILE);
+  await button(page, "Message").click();
+  assert.equal(await page.locator("h1 bdi").textContent(), HOSTILE);
+  assert.equal(await page.locator("main img, main script, main b, dialog img").count(), 0, "names are only text");
+
+  // The broker gets the message, and its answer is lost.
+  await page.getByLabel("Text").fill("Please save your work.");
+  await dialog(page).getByText("The message reaches 1 connected session.").waitFor();
+  await page.route("**/RequestActions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await button(dialog(page), "Send").click();
+  await confirm(page, "Try again");
+  const { actions } = await site.call("ActionService/ListActions");
+  assert.deepEqual(actions.map(({ text }) => text), ["Please save your work."], "nothing is done twice");
+  await row(page, "Message").getByText("done").waitFor();
+
+  await button(page, "Disconnect").click();
+  await confirm(page, "Disconnect");
+  await page.getByText("disconnected for").waitFor();
+  await button(page, "Log off").click();
+  await confirm(page, "Log off");
+  await page.getByText("No session: the one on").waitFor();
+}
+
+async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
+  await visit(page, "Published");
+  await button(page, "Edit desktop").click();
+  await page.getByLabel("Only for these groups").fill("staff");
+  await confirm(page, "Save");
+  await site.attempt("SessionService/AssignSession", { user: "zoe", resource: "resources/desktop", groups: ["hr"] });
+  await search(page, "zoe");
+  await page.getByText(/^No session: a filtering rule refuses the user/).waitFor();
+  await page.getByText("denied: no rule of resources/desktop allows it").waitFor();
+
+  await visit(page, "Changes");
+  await button(row(page, "Update resource"), "Undo").click();
+  await confirm(page, "Undo");
+  await row(page, "Update resource").getByText("undone").waitFor();
+  await search(page, "zoe");
+  await page.getByRole("link", { name: "Try a logon to desktop" }).click();
+  await page.getByText("would ask for desktop and get h-").waitFor();
+}
+
+async function aHostIsDrainedByKeyboardAmongMany(page) {
+  const { host } = await site.logOn({ user: "bob", resource: "resources/desktop" });
+  const id = host.replace("hosts/", "");
+  await Promise.all(Array.from({ length: 100 }, (unused, number) => site.call("HostService/AddHost",
+    { hostId: `lost-${number}`, host: { pool: "pools/office", agentlessAddress: `127.0.0.1:${1000 + number}` } })));
+  await visit(page, "Hosts");
+  await page.getByText("103 hosts").waitFor();
+  assert.equal(await row(page, "lost-").count(), 100, "the lost hosts come first");
+  await page.getByRole("link", { name: "Next page" }).click();
+  await row(page, "h-3").waitFor();
+  await page.getByRole("link", { name: "Sessions" }).click();
+  await page.locator("tbody tr:first-child", { hasText: id }).filter({ hasText: "1 of" }).waitFor();
+  await page.getByLabel("Name contains").pressSequentially(id);
+  await page.getByText("1 host", { exact: true }).waitFor();
+
+  await button(page, `Drain host ${id}`).press("Enter");
+  await dialog(page).getByText("1 user has a session there.").waitFor();
+  await page.keyboard.press("Enter");
+  await row(page, id).getByText("draining").waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.ariaLabel), `Open host ${id}`, "the focus is back");
+  await page.keyboard.press("Enter");
+  await confirm(page, "Open");
+  await site.until("HostService/GetHost", { name: host }, (found) => found.host.logonControl.endsWith("ENABLED"));
+}
+
+async function maintenanceIsPlannedAndWatched(page) {
+  await visit(page, "Schedules");
+  await button(page, "Plan maintenance").click();
+  await page.getByLabel("Id", { exact: true }).fill("patch");
+  await page.getByLabel("When").selectOption("Every Sunday");
+  await confirm(page, "Plan");
+  await row(page, "patch").getByText("Every Sunday at 02:00").waitFor();
+
+  await visit(page, "Notifications");
+  await button(page, "New rule").click();
+  await page.getByLabel("Id", { exact: true }).fill("lost");
+  await page.getByLabel("Notify about").selectOption("Lost hosts");
+  await confirm(page, "Save");
+  await row(page, "lost").getByText("Lost hosts: above 90 for 5 min").waitFor();
+}
+
+async function everyPageFitsOnAPhone(page) {
+  await page.setViewportSize({ width: 360, height: 640 });
+  const fits = async (name) => assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), name);
+  for (const name of await page.getByRole("navigation").getByRole("link").allTextContents()) {
+    await visit(page, name);
+    await page.locator("nav [aria-current]", { hasText: name }).waitFor();
+    await fits(name);
+  }
+  await search(page, "x".repeat(200));
+  await page.getByText("No session, and no recent request").waitFor();
+  await fits("a long name");
+}
+
+async function anotherPageChangesNothingAndFramesNothing(page) {
+  const server = createServer((request, response) => response.setHeader("content-type", "text/html").end("<body>"));
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  await page.goto(`http://127.0.0.1:${server.address().port}/`);
+  const target = `${address}usher.v1.PoolService/CreatePool`;
+  await page.evaluate(async ([target, address]) => {
+    const request = { method: "POST", body: '{"poolId": "forged", "pool": {}}' };
+    const headers = { "content-type": "application/json" };
+    await Promise.allSettled([fetch(target, { ...request, headers }), fetch(target, { ...request, mode: "no-cors" })]);
+    const frame = Object.assign(document.createElement("iframe"), { src: address });
+    await new Promise((loaded) => document.body.append(Object.assign(frame, { onload: loaded })));
+  }, [target, address]);
+  assert.equal(await page.frameLocator("iframe").locator("#search").count(), 0, "the console is in no frame");
+
+  const [posted] = await Promise.all([page.waitForResponse(target), page.evaluate((action) => {
+    const form = Object.assign(document.createElement("form"), { action, method: "POST", enctype: "text/plain" });
+    form.append(Object.assign(document.createElement("input"),
+      { name: '{"poolId": "forged", "pool": {"description": "', value: '"}}' }));
+    document.body.appendChild(form).submit();
+  }, target)]);
+  assert.equal(posted.status(), 403);
+  assert.equal((await site.attempt("PoolService/GetPool", { name: "pools/forged" })).code, "not_found");
+}
+
+// The routes stand in for a gateway's portal.
+async function aPortalSignsInAndOut(page) {
+  let isSignedIn = true;
+  await page.route(/\/\?/, (route) => route.fulfill({ body: "the portal" }));
+  await page.route("**/api/sign-out", (route) => {
+    isSignedIn = false;
+    return route.fulfill({ json: { next: "/?bye" } });
+  });
+  await page.route("**/console/**", async (route) => isSignedIn || route.request().method() === "GET"
+    ? route.fulfill({ response: await route.fetch({ url: route.request().url().replace("/console/", "/") }) })
+    : route.fulfill({ status: 401, json: { code: "unauthenticated" } }));
+  await page.goto(`${address}console/`);
+  assert.equal(await page.getByRole("link", { name: "My desktops" }).getAttribute("href"), "/");
+  await button(page, "Sign out").click();
+  await page.waitForURL("**/?bye");
+  await page.goto(`${address}console/`, { waitUntil: "commit" });
+  await page.waitForURL("**/?next=console");
+}
+
+await site.call("PoolService/CreatePool", { poolId: "office", pool: {} });
+await site.until("HostService/ListHosts", {}, ({ hosts }) => hosts.length === 3);
 await withBrowser(async (browser) => {
   const page = await newPage(browser);
-  await page.goto(process.argv[2]);
-  await page.getByText("b1 leads").waitFor();
-  assert.deepEqual(page.faults, []);
+  await page.goto(address);
+  for (const story of [
+    aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
+    aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, everyPageFitsOnAPhone, aPortalSignsInAndOut
+  ]) {
+    console.log(story.name);
+    await story(page).catch(async (failure) => {
+      console.log(await page.locator("body").innerText());
+      throw failure;
+    });
+    assert.deepEqual(page.faults, []);
+  }
+  await anotherPageChangesNothingAndFramesNothing(await newPage(browser));
 });

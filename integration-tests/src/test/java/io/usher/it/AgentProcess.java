@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** An {@code usher agent} in a process of its own, whose sessions exist only in it. */
-final class AgentProcess implements AutoCloseable {
+public final class AgentProcess implements AutoCloseable {
 
     private final OsProcess process;
 
@@ -29,7 +29,7 @@ final class AgentProcess implements AutoCloseable {
      * @param folder for its configuration and log, of the site
      * @param settings beyond what it needs; with {@code simulate.hosts} above one, hosts have a number behind the id
      */
-    static AgentProcess start(
+    public static AgentProcess start(
             TestCluster cluster, Path folder, String host, String pool, Map<String, String> settings) {
         Map<String, String> all = new TreeMap<>(settings);
         all.put("host.id", host);

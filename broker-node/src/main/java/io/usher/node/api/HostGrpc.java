@@ -12,7 +12,6 @@ import io.usher.core.command.UpdateHost;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
-import io.usher.core.model.host.HostState;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.Caller;
@@ -31,7 +30,6 @@ import io.usher.node.api.mapping.Names;
 import io.usher.node.api.watch.HostWatch;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.replication.Freshness;
-import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.AddHostRequest;
 import io.usher.proto.v1.AddHostResponse;
 import io.usher.proto.v1.ControlHostLogonsRequest;
@@ -57,7 +55,6 @@ import io.usher.proto.v1.WatchHostsResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Serves the gRPC service for hosts. */
@@ -106,31 +103,18 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
     @Override
     public void listHosts(ListHostsRequest request, StreamObserver<ListHostsResponse> observer) {
         calls.answer(observer, call -> {
-            FieldChecks checks = new FieldChecks();
-            Supplier<Optional<PoolId>> pool =
-                    checks.check("pool", () -> Names.optional(request.getPool(), Names::pool));
-            Supplier<Optional<HostState>> state = checks.check("state", () -> HostMapping.state(request.getState()));
-            Predicate<io.usher.core.model.host.Host> wanted = checks.result(
-                    () -> host -> state.get().map(host.status().state()::equals).orElse(true));
-            Page page = Page.of(
-                    request.getPageSize(),
-                    request.getPageToken(),
-                    "ListHosts",
-                    request.getPool(),
-                    request.getState().name());
-            CompletionStage<ReadResult<Listing<HostCounts>>> listed = call.read(
-                    request.getConsistency(),
-                    view -> Listing.of(
-                                    page,
-                                    pool.get().map(view::hostsOf).orElseGet(view::hosts),
-                                    host -> host.id().value(),
-                                    wanted)
-                            .map(host -> HostCounts.of(host, view)));
-            return listed.thenApply(found -> ListHostsResponse.newBuilder()
-                    .setHeader(call.header(found))
-                    .addAllHosts(found.value().map(HostMapping::toProto).objects())
-                    .setNextPageToken(found.value().nextToken(page))
-                    .build());
+            HostListing wanted = HostListing.of(request);
+            Page page = wanted.page();
+            return call.read(request.getConsistency(), view -> wanted.query(view, page))
+                    .thenApply(found -> {
+                        Listing<HostCounts> listing = found.value().listing();
+                        ListHostsResponse.Builder response = ListHostsResponse.newBuilder()
+                                .setHeader(call.header(found))
+                                .addAllHosts(listing.map(HostMapping::toProto).objects())
+                                .setNextPageToken(listing.nextToken(page));
+                        found.value().total().ifPresent(response::setTotalSize);
+                        return response.build();
+                    });
         });
     }
 

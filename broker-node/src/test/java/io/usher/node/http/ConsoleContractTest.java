@@ -12,14 +12,28 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.usher.proto.v1.ActionServiceOuterClass;
+import io.usher.proto.v1.AuditServiceOuterClass;
+import io.usher.proto.v1.BrokerServiceOuterClass;
 import io.usher.proto.v1.ClusterServiceOuterClass;
 import io.usher.proto.v1.DecisionServiceOuterClass;
+import io.usher.proto.v1.EnrollmentServiceOuterClass;
+import io.usher.proto.v1.FolderServiceOuterClass;
 import io.usher.proto.v1.HostServiceOuterClass;
+import io.usher.proto.v1.NotificationServiceOuterClass;
 import io.usher.proto.v1.PoolServiceOuterClass;
 import io.usher.proto.v1.QueueServiceOuterClass;
+import io.usher.proto.v1.ResourceServiceOuterClass;
+import io.usher.proto.v1.RoleServiceOuterClass;
+import io.usher.proto.v1.ScheduleServiceOuterClass;
 import io.usher.proto.v1.SessionServiceOuterClass;
+import io.usher.proto.v1.WhatIfServiceOuterClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,18 +41,29 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The console asks and reads only what the protos have, and has a word for every value that it shows. */
 class ConsoleContractTest {
 
     private static final List<FileDescriptor> SERVICES = List.of(
+            ActionServiceOuterClass.getDescriptor(),
+            AuditServiceOuterClass.getDescriptor(),
+            BrokerServiceOuterClass.getDescriptor(),
             ClusterServiceOuterClass.getDescriptor(),
             DecisionServiceOuterClass.getDescriptor(),
+            EnrollmentServiceOuterClass.getDescriptor(),
+            FolderServiceOuterClass.getDescriptor(),
             HostServiceOuterClass.getDescriptor(),
+            NotificationServiceOuterClass.getDescriptor(),
             PoolServiceOuterClass.getDescriptor(),
             QueueServiceOuterClass.getDescriptor(),
-            SessionServiceOuterClass.getDescriptor());
+            ResourceServiceOuterClass.getDescriptor(),
+            RoleServiceOuterClass.getDescriptor(),
+            ScheduleServiceOuterClass.getDescriptor(),
+            SessionServiceOuterClass.getDescriptor(),
+            WhatIfServiceOuterClass.getDescriptor());
 
     private static final Pattern ASKED = Pattern.compile("\\bask\\(\\s*\"([^\"]+)\"");
 
@@ -95,6 +120,29 @@ class ConsoleContractTest {
     }
 
     @Test
+    void offersEachCallToTheRolesThatMayMakeIt() throws IOException {
+        List<String> readers = List.of("admin", "operator", "auditor");
+        Map<String, List<String>> offered = new HashMap<>();
+        literal("contract.js", "CALLS").fieldNames().forEachRemaining(call -> offered.put(call, readers));
+        literal("contract.js", "ROLES")
+                .properties()
+                .forEach(call -> offered.put(
+                        call.getKey(),
+                        call.getValue()
+                                .valueStream()
+                                .map(role -> role.asText().replace("ROLE_", "").toLowerCase(Locale.ROOT))
+                                .toList()));
+
+        Map<String, List<String>> allowed = new HashMap<>();
+        for (String line : Files.readAllLines(Path.of("src/test/resources/io/usher/node/api/access.txt"))) {
+            String[] words = line.split(" +");
+            allowed.put(words[0], Stream.of(words).filter(readers::contains).toList());
+        }
+
+        assertThat(allowed).containsAllEntriesOf(offered);
+    }
+
+    @Test
     void hasAWordForEveryValue() {
         literal("words.js", "WORDS").properties().forEach(words -> {
             Set<String> named = new TreeSet<>();
@@ -137,7 +185,7 @@ class ConsoleContractTest {
     /** What the page calls the kind of a field. */
     private static String kind(FieldDescriptor field) {
         String one = switch (field.getJavaType()) {
-            case STRING, ENUM -> "text";
+            case STRING, ENUM, BYTE_STRING -> "text";
             case INT, LONG -> "number";
             case BOOLEAN -> "flag";
             case MESSAGE ->

@@ -68,6 +68,16 @@ class ConsoleTest {
                                 "innerHTML|outerHTML|insertAdjacentHTML|document\\.write|\\beval\\b|srcdoc"));
     }
 
+    @Test
+    void changesTheSiteThroughItsDialogAlone() {
+        Pattern calling = Pattern.compile("\\bcall\\(");
+
+        assertThat(ConsoleFiles.scripts()
+                        .filter(script ->
+                                calling.matcher(ConsoleFiles.text(script)).find()))
+                .containsExactly("api.js", "dialog.js");
+    }
+
     private static String named(MatchResult link) {
         return link.group(1) == null ? link.group(2) : link.group(1);
     }

@@ -1,24 +1,120 @@
 package io.usher.it.browser;
 
 import static io.usher.it.cluster.TestCluster.aCluster;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.AgentProcess;
 import io.usher.it.SiteExtension;
+import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.OsProcess;
+import io.usher.it.cluster.TestCluster;
+import io.usher.it.cluster.Waiting;
+import io.usher.node.enrollment.EnrollmentClient;
+import io.usher.node.enrollment.EnrollmentClient.Newcomer;
+import io.usher.node.enrollment.JoinTokenText;
+import io.usher.node.pki.CertificateRequest;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.OwnKeys;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.Purpose;
+import io.usher.node.pki.SiteAuthority;
+import io.usher.node.pki.TlsDirectory;
 import io.usher.node.wire.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The console in Chromium, against a real broker. */
+/** The console in Chromium, against real brokers. The stories stand in the scripts. */
 class ConsoleIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @RegisterExtension
     private final SiteExtension site = new SiteExtension();
 
-    @Test
-    void showsTheSite() throws Exception {
+    private final String listen = "127.0.0.1:" + FreePorts.next(1);
+
+    @BeforeAll
+    static void needsABrowser() {
         BrowserScript.assumeTools();
-        String listen = "127.0.0.1:" + FreePorts.next(1);
-        site.start(aCluster().withBrokers(1).with("http.listen", listen));
+    }
+
+    @Test
+    void aDayOfTheHelpDeskAndTheAdministrator() throws Exception {
+        TestCluster cluster = site.start(aCluster().withBrokers(1).with("http.listen", listen));
+        site.keep(AgentProcess.start(cluster, site.folder(), "h", "office", Map.of("simulate.hosts", "3")));
 
         BrowserScript.run(site.folder(), "console.mjs", "http://" + listen + "/");
+    }
+
+    @Test
+    void eachRoleIsOfferedItsOwnAndAHostJoinsWithTheTokenOfAClick() throws Exception {
+        TlsDirectory authority = new TlsDirectory(site.folder().resolve("tls"));
+        SiteAuthority.found(authority, "secured", "b1", List.of("127.0.0.1"), Instant.now());
+        List<String> arguments = new ArrayList<>(List.of("https://" + listen + "/"));
+        arguments.addAll(certificateAndKey(authority, "alice"));
+        arguments.addAll(certificateAndKey(authority, "olga"));
+        startSecured(authority);
+
+        String command = BrowserScript.run(site.folder(), "roles.mjs", arguments.toArray(String[]::new));
+
+        assertThat(command).matches("usher host join usher_\\S+ --pool=office\n");
+        JoinTokenText token = JoinTokenText.parse(command.split(" ", -1)[3]);
+        assertThat(new EnrollmentClient(token, site.folder().resolve("h1"))
+                        .join(new Newcomer("h1", List.of(), Optional.of("office")), PATIENCE)
+                        .pool())
+                .contains("office");
+    }
+
+    private void startSecured(TlsDirectory authority) throws IOException {
+        Path configuration = Files.writeString(site.folder().resolve("b1.yaml"), """
+                site: {id: secured}
+                broker: {id: b1}
+                storage: {directory: '%s', minimum-free: 64MiB}
+                security: {administrators: ['cn:alice']}
+                api: {listen: '127.0.0.1:%d'}
+                http: {listen: '%s'}
+                tls: {directory: '%s'}
+                """.formatted(
+                        site.folder().resolve("data"), FreePorts.next(3), listen, authority.path()));
+        List<String> command = Installation.ofThisBuild()
+                .command(
+                        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m"),
+                        List.of("server", "--storage-first-start", "--config", configuration.toString()));
+        Path log = site.folder().resolve("b1.log");
+        site.keep(OsProcess.start("b1", command, log)::kill);
+        Waiting.until("b1 serves", PATIENCE, () -> says(log, "serving calls over HTTP", "wrote RegisterBroker"));
+    }
+
+    private static boolean says(Path log, String... texts) {
+        try {
+            return List.of(texts).stream().allMatch(Files.readString(log)::contains);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> certificateAndKey(TlsDirectory authority, String person) throws Exception {
+        TlsDirectory own = new TlsDirectory(site.folder().resolve(person));
+        PemFiles.makeDirectory(own.path());
+        SiteAuthority.Issued issued = SiteAuthority.in(authority)
+                .orElseThrow()
+                .certify(
+                        CertificateRequest.key(CertificateRequest.of(OwnKeys.in(own.clientKey()))),
+                        new Holder(person, List.of(SiteAuthority.USERS), List.of()),
+                        Purpose.CLIENT,
+                        Instant.now());
+        PemFiles.replace(own.clientCertificate(), issued.certificate());
+        return List.of(own.clientCertificate().toString(), own.clientKey().toString());
     }
 }

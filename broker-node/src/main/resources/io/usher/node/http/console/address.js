@@ -1,7 +1,7 @@
 // Keeps the selected view after the # of the address, so that it can be linked, and the browser's back button works.
 // Browsers never send that part of an address.
 
-const KEYS = ["site", "pool", "page", "find", "decision"];
+const KEYS = ["site", "view", "pool", "page", "named", "only", "order", "lowest", "find", "decision", "trial"];
 
 // The selected view; texts that are empty where nothing is selected.
 export function chosen() {
@@ -18,4 +18,9 @@ export function link(changes) {
     }
   }
   return `#${parts}`;
+}
+
+// Whether a gateway's portal serves this page, which has signed the person in; otherwise a broker does.
+export function isInPortal() {
+  return location.pathname.startsWith("/console/");
 }

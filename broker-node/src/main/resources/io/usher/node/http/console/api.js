@@ -1,4 +1,4 @@
-// Calls of the API: JSON over HTTP, to the broker that this page came from.
+// Calls of the API: JSON over HTTP, to the broker or the portal that this page came from.
 import { CALLS, MESSAGES } from "./contract.js";
 import { chosen } from "./address.js";
 
@@ -29,25 +29,49 @@ export function now() {
   return Date.now() + ahead;
 }
 
-// Makes a call. Reads the state of the asked broker, also without a primary. The answer has every field.
+// Reads the state of the asked broker, also without a primary. The answer has every field.
 export async function ask(method, request = {}) {
   const unknown = Object.keys(request).filter((field) => !CALLS[method].includes(field));
   if (unknown.length > 0) {
     throw new Error(`${method} is not asked with ${unknown}: see contract.js`);
   }
   const fresh = CALLS[method].includes("consistency") ? { consistency: "READ_CONSISTENCY_STALE" } : {};
-  const response = await send(method, { ...request, ...fresh });
+  return call(method, { ...request, ...fresh });
+}
+
+// Null for an unknown or forgotten object, and for a text that only looks like an id, as 0042-12 does.
+export function present(answer) {
+  return answer.catch((failure) => {
+    if (failure instanceof Failure && (failure.code === "not_found" || failure.code === "invalid_argument")) {
+      return null;
+    }
+    throw failure;
+  });
+}
+
+// Makes any call. Changes are made by dialog.js alone.
+export async function call(method, request) {
+  const response = await send(method, request);
   const date = Date.parse(response.headers.get("date"));
   if (date) {
     ahead = date - Date.now();
   }
-  const answer = await response.json().catch(() => ({}));
+  const answer = await response.json().catch(() => null);
+  if (!answer) {
+    throw new Failure("unreachable", `the answer with status ${response.status} is cut off, or is not a broker's`);
+  }
   if (!response.ok) {
-    const facts = answer.details?.find(({ debug }) => debug?.reason)?.debug.metadata;
-    throw new Failure(
-      answer.code ?? "unknown", answer.message ?? `the broker answered with status ${response.status}`, facts);
+    throw failureOf(answer, response.status);
   }
   return read(`${method.slice(method.indexOf("/") + 1)}Response`, answer);
+}
+
+function failureOf({ code = "unknown", message, details = [] }, status) {
+  const facts = details.find(({ debug }) => debug?.reason)?.debug.metadata;
+  const faults = details.flatMap(({ debug }) => debug?.fieldViolations ?? []).map(({ description }) => description);
+  // The reason in brackets is for programs.
+  const text = faults.join("; ") || message?.replace(/ \[[A-Z_]+]$/, "");
+  return new Failure(code, text || `the broker answered with status ${status}`, facts);
 }
 
 async function send(method, request) {
@@ -69,7 +93,7 @@ async function send(method, request) {
 
 // JSON may omit fields with their default value, and has long numbers as texts.
 function read(message, json) {
-  return Object.fromEntries(Object.entries(MESSAGES[message]).map(([field, kind]) => [
+  return Object.fromEntries(Object.entries(MESSAGES[message] ?? {}).map(([field, kind]) => [
     field,
     kind.endsWith("[]")
       ? (json?.[field] ?? []).map((one) => value(kind.slice(0, -2), one))

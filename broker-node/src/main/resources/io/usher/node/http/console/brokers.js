@@ -1,6 +1,10 @@
-// Lists the brokers of the site with their role and lag.
-import { burden, element, renew, state, table } from "./dom.js";
-import { bytes, span, word } from "./words.js";
+// The brokers of the site with their role and lag, and the tokens with which machines can join.
+import { ask, now } from "./api.js";
+import { offer, offers } from "./dialog.js";
+import { bdi, burden, card, element, heading, remark, state, table } from "./dom.js";
+import { leadership } from "./health.js";
+import { addMachine, revoke } from "./join.js";
+import { bytes, count, dayAndTime, id, plain, span, word } from "./words.js";
 
 const FIT = ["ROLE_PRIMARY", "ROLE_SECONDARY", "ROLE_STANDBY"];
 
@@ -12,16 +16,49 @@ const COLUMNS = [
   { head: "Uptime", kind: "number wide", cell: (broker) => broker.error ? "–" : span(broker.uptime ?? 0) },
   { head: "Behind", kind: "number", cell: (broker) => broker.error ? "–" : burden(broker.lag) },
   {
-    head: "Last contact", kind: "number medium",
+    head: "Last contact", kind: "number wide",
     cell: (broker) => broker.lastContact === null ? "–" : ago(broker.lastContact)
   },
   { head: "Disk free", kind: "number", cell: (broker) => broker.error ? "–" : bytes(broker.diskFreeBytes) }
 ];
 
-export function showBrokers(section, status) {
-  renew(section,
-    element("h2", { id: "brokers-heading" }, "Brokers"),
-    table("Brokers", COLUMNS, status.brokers, (broker) => broker.broker));
+const TOKENS = [
+  { head: "Token", cell: (token) => id(token.name) },
+  {
+    head: "For",
+    cell: ({ purpose, user, pool }) => [plain(purpose, "PURPOSE_"), " ", bdi(pool ? `in ${id(pool)}` : user)]
+  },
+  { head: "Used", kind: "number", cell: ({ useCount, maxUses }) => [count(useCount), maxUses > 0 && ` of ${maxUses}`] },
+  { head: "Good until", cell: (token) => dayAndTime(token.expireTime) }
+];
+
+export async function read() {
+  const { joinTokens } = await ask("EnrollmentService/ListJoinTokens", { pageSize: 1000 });
+  return joinTokens.filter((token) => token.expireTime > now() && token.useCount < (token.maxUses || Infinity));
+}
+
+export function show(tokens, { status }) {
+  const promotion = offers("BrokerService/PromoteBroker",
+    ({ broker, role }) => role === "ROLE_SECONDARY" && offer("Make primary", promote(broker)));
+  const revocation = offers("EnrollmentService/RevokeJoinToken", (token) => offer("Revoke", revoke(token)));
+  return [
+    heading("Brokers", offer("Add a gateway", addMachine("gateway")), offer("Add a broker", addMachine("broker"))),
+    remark(leadership(status)),
+    element("div", { class: "card" },
+      table("Brokers", [...COLUMNS, promotion], status.brokers, ({ broker }) => broker)),
+    tokens.length > 0 && card("Join tokens", table("Join tokens", [...TOKENS, revocation], tokens, ({ name }) => name))
+  ];
+}
+
+// A change, see dialog.js.
+export function promote(broker) {
+  return {
+    title: `Make ${broker} the primary`, verb: "Make primary", method: "BrokerService/PromoteBroker", hasNoDryRun: true,
+    about: "Logons pause for a moment, and sessions go on. If the broker cannot take over, the primary stays.",
+    done: `${broker} leads.`,
+    request: () => ({ name: `brokers/${broker}` }),
+    command: () => ["broker", "promote", broker]
+  };
 }
 
 function role(broker) {

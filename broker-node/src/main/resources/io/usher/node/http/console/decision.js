@@ -6,16 +6,17 @@ import { clock, count, id, isolated, many, percent, word } from "./words.js";
 const MILLION = 1_000_000;
 const BY_SESSIONS = ["LEAST_SESSIONS", "BREADTH_FIRST", "DEPTH_FIRST", "WEIGHTED"];
 
-// The decision as contents for a section.
-export function explained(decision) {
+// The decision as contents for a section; a forecast has not happened.
+export function explained(decision, isForecast = false) {
   const chosen = id(decision.chosenHost);
+  const resource = id(decision.resource);
   return [
-    element("h3", null, chosen ? `Why ${chosen}?` : "Why no session?"),
     element("p", null,
       element("a", { href: link({ find: decision.user }) }, bdi(decision.user)),
-      ` asked for ${id(decision.resource)} at ${clock(decision.decisionTime)} and got `,
-      chosen ? element("strong", null, chosen) : element("strong", null, "no session"),
-      `: ${word("Assignment.Rule", decision.rule)}.`),
+      isForecast
+        ? ` would ask for ${resource} and get `
+        : ` asked for ${resource} at ${clock(decision.decisionTime)} and got `,
+      element("strong", null, chosen || "no session"), `: ${word("Assignment.Rule", decision.rule)}.`),
     element("ul", { class: "findings" }, findings(decision).map((text) => element("li", null, text))),
     decision.candidates.length > 0 && candidates(decision)
   ];
@@ -80,10 +81,10 @@ function candidates(decision) {
     }
   ].filter(Boolean);
   const others = sum(decision.counts) - decision.candidates.length;
-  return [
+  return element("details", null,
+    element("summary", null, "Compare the hosts"),
     table("Hosts that were considered", columns, decision.candidates, (host) => host.host),
-    others > 0 && element("p", { class: "remark" }, `${many(others, "other host")} counted above.`)
-  ];
+    others > 0 && element("p", { class: "remark" }, `${many(others, "other host")} counted above.`));
 }
 
 function isScored({ verdict }) {

@@ -1,14 +1,19 @@
 // Builds the page. Everything is inserted as text, since clients may send any user name.
 
-const DRAWN = new Set(["svg", "rect"]);
+const DRAWN = new Set(["svg", "rect", "path"]);
 
-// An element with attributes, which are left out when null or false, and children as below.
+// Attributes whose value is a function.
+const HANDLERS = ["onclick", "oninput", "onsubmit"];
+
+// An element with attributes, which are left out when null, undefined or false, and children as below.
 export function element(tag, attributes, ...children) {
   const made = DRAWN.has(tag)
     ? document.createElementNS("http://www.w3.org/2000/svg", tag)
     : document.createElement(tag);
   for (const [name, value] of Object.entries(attributes ?? {})) {
-    if (value !== null && value !== false) {
+    if (HANDLERS.includes(name)) {
+      made[name] = value;
+    } else if ((value ?? false) !== false) {
       made.setAttribute(name, value === true ? "" : value);
     }
   }
@@ -71,7 +76,8 @@ function renewNode(old, next) {
     }
     return;
   }
-  for (const { name } of [...old.attributes].filter(({ name }) => !next.hasAttribute(name))) {
+  // Whether details are open is the reader's choice.
+  for (const { name } of [...old.attributes].filter(({ name }) => name !== "open" && !next.hasAttribute(name))) {
     old.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
@@ -79,7 +85,14 @@ function renewNode(old, next) {
       old.setAttribute(name, value);
     }
   }
+  for (const name of HANDLERS) {
+    old[name] = next[name];
+  }
+  const { value } = next;
   renewChildren(old, [...next.childNodes]);
+  if (old.matches("input, select") && old !== document.activeElement) {
+    old.value = value;
+  }
 }
 
 // A name from outside. It may be written from right to left, or contain direction marks, which have no effect outside
@@ -105,14 +118,39 @@ export function bar(share, level = "") {
     element("rect", { class: "part", width: `${Math.min(100, share * 100).toFixed(1)}%`, height: "100%" }));
 }
 
+export function remark(...text) {
+  return element("p", { class: "remark" }, text);
+}
+
+// The heading of a page, with the buttons that concern all of it.
+export function heading(title, ...buttons) {
+  return element("div", { class: "heading" }, element("h1", { tabindex: "-1" }, title), actions(buttons));
+}
+
+// A part of a page. Its title is its name, too.
+export function card(title, ...contents) {
+  return element("section", { class: "card", "aria-label": title, "data-key": title },
+    element("h2", null, title), contents);
+}
+
+// Buttons side by side; nothing where the caller may use none of them.
+export function actions(...buttons) {
+  const offered = nodes(buttons);
+  return offered.length > 0 && element("div", { class: "actions" }, offered);
+}
+
 /*
- * A table. A column is {head, cell, kind}: cell makes the content from a row; kind is "number", "medium" or
- * "wide" for what a narrower place can do without, or two of them. The first column names the row.
+ * A table. A column is {head, cell, kind, sort}: cell makes the content from a row; kind is "number", "level", or
+ * "wide" for what a narrower place can do without, or two of them; sort is {href, direction}. The first column names
+ * the row. In a narrow place the cells of a row stand below each other, each with its head.
  */
-export function table(name, columns, rows, keyOf) {
-  const head = columns.map(({ head, kind }) => element("th", { scope: "col", class: kind ?? null }, head));
-  const body = rows.map((row) => element("tr", { "data-key": keyOf(row) }, columns.map(({ cell, kind }, index) =>
-    element(index ? "td" : "th", { scope: index ? null : "row", class: kind ?? null }, cell(row)))));
+export function table(name, wanted, rows, keyOf) {
+  const columns = wanted.filter(Boolean);
+  const head = columns.map(({ head, kind, sort }) =>
+    element("th", { scope: "col", class: kind, "aria-sort": sort?.direction },
+      sort ? element("a", { href: sort.href }, head) : element("span", null, head)));
+  const body = rows.map((row) => element("tr", { "data-key": keyOf(row) }, columns.map(({ head, cell, kind }, index) =>
+    element(index ? "td" : "th", { scope: index ? null : "row", class: kind, "data-head": head }, cell(row)))));
   return element("table", { "aria-label": name, "data-key": name },
     element("thead", null, element("tr", null, head)), element("tbody", null, body));
 }

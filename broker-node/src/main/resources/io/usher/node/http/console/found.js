@@ -1,133 +1,116 @@
-// Finds users, sessions, hosts and decisions, and explains why a session is on its host.
-import { Failure, ask, now } from "./api.js";
+// The page of a user, a host, a session or a decision: what there is, why, and what the help desk can do about it.
 import { link } from "./address.js";
+import { ask, now } from "./api.js";
+import { disconnect, end, logOff, logOffHost, message, reset, restart } from "./assist.js";
 import { explained } from "./decision.js";
-import { bdi, element, renew, state, table } from "./dom.js";
-import { hostTable } from "./hosts.js";
-import { clock, id, many, span, word } from "./words.js";
+import { offer, offers } from "./dialog.js";
+import { bdi, card, element, heading, state, table } from "./dom.js";
+import { hostButtons, hostTable } from "./hosts.js";
+import { prospectCards, readProspects } from "./prospects.js";
+import { queueCard } from "./queue.js";
+import { find } from "./search.js";
+import { clock, id, span, word } from "./words.js";
 
-const SESSION = /^(sessions\/)?s-\d+-\d+$/;
-const DECISION = /^(decisions\/)?\d+-\d+$/;
-
-// Brokers keep 4096 decisions.
-const MOST_PAGES = 5;
-const PAGE = 1000;
-
-const LATEST = 8;
+const LATEST_ACTIONS = 5;
 
 const SESSIONS = [
-  { head: "Session", cell: (session) => element("a", { href: link({ find: id(session.name) }) }, id(session.name)) },
-  { head: "State", cell: (session) => `${word("Session.State", session.state)} for ${age(session.stateTime)}` },
-  { head: "Host", cell: (session) => id(session.host) },
-  { head: "Pool", cell: (session) => element("a", { href: link({ pool: id(session.pool) }) }, id(session.pool)) },
-  { head: "Resource", cell: (session) => id(session.resource) || "–" },
-  { head: "Client", kind: "wide", cell: (session) => bdi(session.clientName || session.clientAddress || "–") }
-];
-
-const ON_HOST = [
   { head: "User", cell: (session) => element("a", { href: link({ find: session.user }) }, bdi(session.user)) },
-  ...SESSIONS.filter(({ head }) => head !== "Host" && head !== "Pool")
+  { head: "Resource", cell: (session) => id(session.resource) || "–" },
+  { head: "State", cell: condition },
+  { head: "Host", cell: (session) => element("a", { href: link({ find: session.host }) }, id(session.host)) },
+  { head: "Client", kind: "wide", cell: (session) => bdi(session.clientName || session.clientAddress || "–") },
+  {
+    head: "Session", kind: "wide",
+    cell: (session) => element("a", { href: link({ find: id(session.name) }) }, id(session.name))
+  }
 ];
 
-// Reads everything about the search text; chosen is the decision to explain, empty for the latest.
-export async function find(sought, chosen) {
-  const named = await findNamed(sought);
-  if (named && isKnown(named)) {
-    return named;
-  }
-  // Names of users may look like ids, too.
-  const ofUser = await findUser(sought, chosen);
-  if (isKnown(ofUser)) {
-    return ofUser;
-  }
-  return await findHost(sought) ?? named ?? ofUser;
-}
+const ACTIONS = [
+  { head: "Action", cell: (action) => word("Action.Kind", action.kind) },
+  { head: "User", cell: (action) => bdi(action.user || "–") },
+  { head: "Outcome", cell: outcome },
+  { head: "At", cell: (action) => clock(action.stateTime) }
+];
 
-// The host of this name with its sessions; null where there is none.
-async function findHost(sought) {
-  const name = `hosts/${id(sought)}`;
-  const found = await present(ask("HostService/GetHost", { name }));
-  if (!found) {
-    return null;
-  }
-  const listed = await ask("SessionService/ListSessions", { host: name, pageSize: 100 });
-  return { sought, host: found.host, sessions: listed.sessions, waiting: [], decisions: [] };
-}
-
-function isKnown({ sessions, waiting, decision }) {
-  return sessions.length > 0 || waiting.length > 0 || Boolean(decision);
-}
-
-// The session or decision of this id; null for what does not look like one.
-async function findNamed(sought) {
-  if (SESSION.test(sought)) {
-    const name = `sessions/${id(sought)}`;
-    const [found, why] = await Promise.all([
-      present(ask("SessionService/GetSession", { name })), present(ask("DecisionService/ExplainDecision", { name }))
-    ]);
-    return { sought, sessions: found ? [found.session] : [], waiting: [], decisions: [], decision: why?.decision };
-  }
-  if (DECISION.test(sought)) {
-    const why = await present(ask("DecisionService/ExplainDecision", { name: `decisions/${id(sought)}` }));
-    return { sought, sessions: [], waiting: [], decisions: [], decision: why?.decision };
-  }
-  return null;
-}
-
-async function findUser(sought, chosen) {
-  const [listed, queued, decisions] = await Promise.all([
-    ask("SessionService/ListSessions", { user: sought, pageSize: 100 }),
-    ask("QueueService/ListQueueEntries", { user: sought, pageSize: 100 }),
-    latestDecisions(sought)
+export async function read(choice, site, before) {
+  const found = await find(choice.find, choice.decision);
+  const about = found.host ? { host: found.host.name }
+    : found.isUser ? { user: found.sought } : found.sessions[0] && { session: found.sessions[0].name };
+  const [asked, prospects] = await Promise.all([
+    about && ask("ActionService/ListActions", { ...about, pageSize: 1000 }),
+    found.isUser && readProspects(found, choice.trial, before?.prospects)
   ]);
-  const decision = decisions.find(({ name }) => id(name) === chosen) ?? decisions[0];
-  return { sought, isUser: true, sessions: listed.sessions, waiting: queued.queueEntries, decisions, decision };
+  return { ...found, prospects, actions: asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [] };
 }
 
-// Null for an unknown or forgotten object, and for a text that only looks like an id, as 0042-12 does.
-function present(answer) {
-  return answer.catch((failure) => {
-    if (failure instanceof Failure && (failure.code === "not_found" || failure.code === "invalid_argument")) {
-      return null;
-    }
-    throw failure;
-  });
+export function show(found, { pools }) {
+  const { host, sessions, decision, actions } = found;
+  const columns = SESSIONS.filter(({ head }) => head !== (host ? "Host" : found.isUser && "User"));
+  const buttons = offers("ActionService/RequestActions", sessionButtons);
+  return [
+    host ? hostHeading(host, pools) : heading(bdi(found.sought)),
+    !host && element("p", null, summary(found)),
+    sessions.length > 0 && card("Sessions", table("Sessions", [...columns, buttons], sessions, ({ name }) => name)),
+    found.waiting.length > 0 && queueCard(found.waiting, false),
+    actions.length > 0 && card("Latest actions", table("Latest actions", ACTIONS, actions, ({ name }) => name)),
+    decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
+      explained(decision), found.decisions.length > 1 && earlier(found)),
+    found.prospects && prospectCards(found.prospects, found.sought)
+  ];
 }
 
-// The latest first; the broker lists them the other way round.
-async function latestDecisions(user) {
-  let pageToken = "";
-  let latest = [];
-  for (let page = 0; page < MOST_PAGES; page++) {
-    const listed = await ask("DecisionService/ListDecisions", { user, pageSize: PAGE, pageToken });
-    latest = [...latest, ...listed.decisions].slice(-LATEST);
-    pageToken = listed.nextPageToken;
-    if (!pageToken) {
-      break;
-    }
+function hostHeading(host, pools) {
+  const isUp = host.state === "STATE_UP";
+  return [
+    heading(`Host ${id(host.name)}`, hostButtons(host, pools), isUp && [
+      host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
+      offer("Restart", restart(host))
+    ]),
+    element("div", { class: "card" }, hostTable(host))
+  ];
+}
+
+// The answer to a caller's first question in one line.
+function summary({ isUser, sessions, waiting, decisions: [latest], decision }) {
+  if (sessions.length > 0) {
+    return !decision && "Why this host was chosen is no longer known: brokers keep the latest 4,096 decisions.";
   }
-  return latest.reverse();
+  if (!isUser) {
+    return !decision && "The site has nothing of this name, or no longer keeps it.";
+  }
+  if (waiting.length > 0) {
+    return state("warning", `Waits for a seat, at position ${waiting[0].position}.`);
+  }
+  if (!latest) {
+    return state("notice", "No session, and no recent request by a user of exactly this name. No host has it either.");
+  }
+  return latest.chosenHost
+    ? state("notice", `No session: the one on ${id(latest.chosenHost)} has ended, or the user never arrived there.`)
+    : state("bad", `No session: ${word("Assignment.Rule", latest.rule)}.`);
 }
 
-export function showFound(section, found) {
-  renew(section,
-    element("h2", { id: "found-heading", tabindex: "-1" }, bdi(found.sought)),
-    element("a", { class: "close", href: link({}) }, "Close"),
-    found.host && hostTable(found.host),
-    found.sessions.length > 0 && table("Sessions", found.host ? ON_HOST : SESSIONS, found.sessions,
-      (session) => session.name),
-    found.isUser && found.sessions.length === 0 && element("p", null,
-      "No user of this name has a session at present, and no host has this name."),
-    found.waiting.map((entry) => element("p", null, state("warning",
-      `Has waited for ${id(entry.resource)} for ${age(entry.enterTime)}, position ${entry.position}.`))),
-    found.decision ? explained(found.decision) : !found.host && element("p", null, nothingKept(found)),
-    found.decisions.length > 1 && earlier(found));
+function sessionButtons(session) {
+  switch (session.state) {
+    case "STATE_ACTIVE":
+    case "STATE_IDLE":
+      return [
+        offer("Message", message({ session: session.name, user: session.user })),
+        offer("Disconnect", disconnect(session)), offer("Log off", logOff(session)), offer("Reset", reset(session))
+      ];
+    case "STATE_DISCONNECTED": return [offer("Log off", logOff(session)), offer("Reset", reset(session))];
+    case "STATE_ENDED": return [];
+    default: return offer("End", end(session));
+  }
 }
 
-function nothingKept(found) {
-  return found.sessions.length > 0 || found.isUser
-    ? "There is no decision about it any more: brokers keep the latest 4,096."
-    : "The site has nothing of this name, or no longer keeps it.";
+function condition(session) {
+  const level = { STATE_ACTIVE: "good", STATE_IDLE: "good", STATE_LOST: "bad" }[session.state] ?? "notice";
+  return state(level, `${word("Session.State", session.state)} for ${span((now() - session.stateTime) / 1000)}`);
+}
+
+function outcome(action) {
+  const level = { STATE_DONE: "good", STATE_FAILED: "bad", STATE_TIMED_OUT: "warning" }[action.state] ?? "notice";
+  return state(level, [word("Action.State", action.state), action.reason && [": ", bdi(action.reason)]]);
 }
 
 function earlier(found) {
@@ -141,11 +124,7 @@ function earlier(found) {
     { head: "Because", kind: "wide", cell: (decision) => word("Assignment.Rule", decision.rule) }
   ];
   return [
-    element("h3", null, `The latest ${many(found.decisions.length, "decision")}`),
-    table("Latest decisions", columns, found.decisions, (decision) => decision.name)
+    element("h3", null, "Latest requests"),
+    table("Latest requests", columns, found.decisions, (decision) => decision.name)
   ];
-}
-
-function age(time) {
-  return span((now() - time) / 1000);
 }

@@ -37,7 +37,7 @@ export function leadership(status) {
   return `${primary.broker} leads${following}.`;
 }
 
-function leaderless({ header }) {
+export function leaderless({ header }) {
   return {
     level: "bad",
     text: `${header.broker} knows of no primary that most brokers follow. Without one there are no new sessions; `

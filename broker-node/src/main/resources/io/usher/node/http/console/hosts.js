@@ -1,57 +1,109 @@
-// Lists the hosts of one pool page by page, lost hosts first.
+// The hosts of the site or of one pool. The broker sorts and filters them, so the page holds a hundred of any number.
+import { chosen, link } from "./address.js";
 import { ask, now } from "./api.js";
-import { link } from "./address.js";
-import { bar, burden, element, renew, state, table } from "./dom.js";
+import { message } from "./assist.js";
+import { offer, offers } from "./dialog.js";
+import { actions, bar, element, heading, remark, state, table } from "./dom.js";
+import { drain, open, removeHost } from "./drain.js";
+import { options } from "./fields.js";
+import { addMachine } from "./join.js";
+import { logonButtons, remarked } from "./pools.js";
 import { count, id, many, percent, span, word } from "./words.js";
 
 const PAGE = 100;
 
+const ORDERS = new Map([
+  ["trouble", "State"], ["name", "Name"], ["sessions", "Sessions"], ["cpu", "CPU"], ["memory", "Memory"]
+]);
+
+// What the choice "only" adds to the request.
+const ONLY = new Map([["lost", { state: "STATE_LOST" }], ["closed", { closedOnly: true }]]);
+
 const COLUMNS = [
-  { head: "Host", cell: (host) => id(host.name) },
-  { head: "State", cell: condition },
-  { head: "In use", kind: "level wide", cell: (host) => [bar(share(host)), percent(share(host))] },
+  { head: "Host", order: "name", cell: (host) => element("a", { href: link({ find: host.name }) }, id(host.name)) },
+  { head: "Pool", cell: (host) => element("a", { href: link({ pool: id(host.pool) }) }, id(host.pool)) },
+  { head: "State", order: "trouble", cell: condition },
   {
-    head: "Sessions", kind: "number",
-    cell: (host) => `${count(host.sessionCount)} of ${count(host.effectiveMaxSessions)}`
+    head: "Sessions", order: "sessions", kind: "level",
+    cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.effectiveMaxSessions)}`]
   },
-  { head: "Expected", kind: "number wide", cell: (host) => burden(host.pendingCount) },
-  { head: "CPU", kind: "number", cell: (host) => isUp(host) ? percent(host.load.cpuPermille / 1000) : "–" },
-  { head: "Memory", kind: "number", cell: memory }
+  { head: "CPU", order: "cpu", kind: "number", cell: cpu },
+  { head: "Memory", order: "memory", kind: "number", cell: memory }
 ];
 
-// Reads the hosts of a pool from a page on.
-export async function readHosts(pool, page) {
-  const wanted = { pool: `pools/${pool}`, pageSize: PAGE };
-  const [listed, lost] = await Promise.all([
-    ask("HostService/ListHosts", { ...wanted, pageToken: page }),
-    page ? { hosts: [], nextPageToken: "" } : ask("HostService/ListHosts", { ...wanted, state: "STATE_LOST" })
-  ]);
-  const names = new Set(lost.hosts.map((host) => host.name));
+export async function read(choice) {
+  const listed = await ask("HostService/ListHosts", {
+    pageSize: PAGE, pageToken: choice.page, pool: choice.pool && `pools/${choice.pool}`, ...ONLY.get(choice.only),
+    idContains: choice.named.trim(), order: `ORDER_${orderOf(choice).toUpperCase()}`, lowestFirst: choice.lowest !== ""
+  });
+  return { listed };
+}
+
+export function show({ listed }, { pools }, choice) {
+  const pool = pools.find(({ name }) => id(name) === choice.pool);
+  const columns = COLUMNS.filter(({ head }) => head !== "Pool" || !choice.pool)
+    .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
+  const buttons = offers("HostService/ControlHostLogons", (host) => hostButtons(host, pools));
+  const turn = (text, page) => element("a", { href: changed(choice, { page }) }, text);
+  return [
+    heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
+      pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
+      offer("Add a host", addMachine("host", pool ? [pool] : pools))),
+    pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
+    element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },
+      filters(choice, pools),
+      element("p", { class: "remark", role: "status" }, many(listed.totalSize, "host")),
+      listed.hosts.length > 0 && table("Hosts", [...columns, buttons], listed.hosts, (host) => host.name),
+      actions(choice.page && turn("First page", ""), listed.nextPageToken && turn("Next page", listed.nextPageToken)),
+      listed.totalSize === 0 && !choice.named && !choice.only && remark("A host appears here when it has joined."))
+  ];
+}
+
+// One host as a table of its own.
+export function hostTable(host) {
+  return table(`Host ${id(host.name)}`, COLUMNS, [host], () => host.name);
+}
+
+export function hostButtons(host, pools) {
+  return [
+    !isUp(host) && offer("Remove", removeHost(host)),
+    host.logonControl === "LOGON_CONTROL_ENABLED"
+      ? offer("Drain", drain(host.name, pools.find(({ name }) => name === host.pool)))
+      : offer("Open", open(host.name))
+  ];
+}
+
+function orderOf({ order }) {
+  return ORDERS.has(order) ? order : "trouble";
+}
+
+// The link to the first page of another selection.
+function changed(choice, changes) {
+  return link({ ...choice, view: "hosts", page: "", ...changes });
+}
+
+// A second click on a number turns its order round.
+function sorting(order, choice) {
+  const isChosen = order === orderOf(choice);
+  const turns = isChosen && !choice.lowest && order !== "name";
   return {
-    pool,
-    page,
-    hosts: [...lost.hosts, ...listed.hosts.filter((host) => !names.has(host.name))],
-    next: listed.nextPageToken
+    href: changed(choice, { order, lowest: turns ? "1" : "" }),
+    direction: isChosen && (choice.lowest || order === "name" ? "ascending" : "descending")
   };
 }
 
-export function showHosts(section, found) {
-  renew(section,
-    element("h2", { id: "hosts-heading", tabindex: "-1" }, `Hosts of ${found.pool}`),
-    element("a", { class: "close", href: link({}) }, "Close"),
-    found.hosts.length === 0
-      ? element("p", null, "There are no hosts. A host appears when its agent starts: see ",
-        element("code", null, "usher config sample agent"), ".")
-      : table(`Hosts of ${found.pool}`, COLUMNS, found.hosts, (host) => host.name),
-    (found.page || found.next) && element("p", null,
-      found.page ? element("a", { href: link({ pool: found.pool }) }, "First page") : null, " ",
-      found.next ? element("a", { href: link({ pool: found.pool, page: found.next }) }, "Next page") : null));
-}
-
-// One host as a table of its own, with a link to its pool.
-export function hostTable(host) {
-  const pool = { head: "Pool", cell: () => element("a", { href: link({ pool: id(host.pool) }) }, id(host.pool)) };
-  return table(`Host ${id(host.name)}`, [COLUMNS[0], pool, ...COLUMNS.slice(1)], [host], () => host.name);
+function filters(choice, pools) {
+  // Each key would otherwise be a step of the back button.
+  const set = (key) => ({ target }) => location.replace(changed(chosen(), { [key]: target.value }));
+  const select = (label, key, choices, kind) => element("label", { class: kind }, label,
+    element("select", { oninput: set(key) }, options(choices, choice[key])));
+  return element("div", { class: "filters" },
+    element("label", null, "Name contains", element("input",
+      { type: "search", value: choice.named, maxlength: 63, autocapitalize: "none", oninput: set("named") })),
+    select("Pool", "pool", [["", "All"], ...pools.map(({ name }) => [id(name), id(name)])]),
+    select("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"]]),
+    // In a narrow place the table has no heads to click on.
+    select("Sorted by", "order", [...ORDERS], "narrow"));
 }
 
 function condition(host) {
@@ -63,6 +115,10 @@ function condition(host) {
     state(level, word("LogonControl", host.logonControl)),
     host.failedLogons > 0 && state("warning", `${many(host.failedLogons, "failed logon")}`)
   ].filter(Boolean);
+}
+
+function cpu(host) {
+  return isUp(host) ? percent(host.load.cpuPermille / 1000) : "–";
 }
 
 function memory({ state, load }) {

@@ -1,26 +1,50 @@
-// Reads the state of the site from the broker every few seconds and shows it.
-import { chosen, link } from "./address.js";
+/*
+ * Reads the state of the site every few seconds and shows the selected page. A page is {read, show}: read gets the
+ * selection, the site ({status, pools}) and its last result for the same address; show makes contents of its result.
+ */
+import { chosen, isInPortal, link } from "./address.js";
 import { Failure, ask, now, token } from "./api.js";
-import { showBrokers } from "./brokers.js";
-import { element, renew } from "./dom.js";
-import { find, showFound } from "./found.js";
-import { readHosts, showHosts } from "./hosts.js";
-import { showPools } from "./pools.js";
-import { showQueue } from "./queue.js";
-import { showSilence, showSites, showVerdict } from "./verdict.js";
-import { clock } from "./words.js";
+import * as audit from "./audit.js";
+import * as brokers from "./brokers.js";
+import { introduction, may, meet } from "./caller.js";
+import { announce } from "./dialog.js";
+import { element, heading, renew } from "./dom.js";
+import * as found from "./found.js";
+import * as hosts from "./hosts.js";
+import * as notifications from "./notifications.js";
+import * as overview from "./overview.js";
+import * as resources from "./resources.js";
+import * as schedules from "./schedules.js";
+import { noPrimary, silence, whichSite } from "./verdict.js";
+import { clock, sentence } from "./words.js";
 
 const PAUSE = 5000;
+// Hosts answer within this time of a change, and so does a broker that follows.
+const SETTLING = 1000;
+
+const PAGES = {
+  "": { label: "Overview", page: overview },
+  hosts: { label: "Hosts", page: hosts },
+  published: { label: "Published", page: resources },
+  schedules: { label: "Schedules", page: schedules },
+  notifications: { label: "Notifications", page: notifications },
+  brokers: { label: "Brokers", page: brokers },
+  changes: { label: "Changes", page: audit, needs: "AuditService/ListAuditEntries" }
+};
+
+// These concern one page; the others still work.
+const PROBLEMS = ["invalid_argument", "not_found", "permission_denied", "resource_exhausted", "failed_precondition"];
 
 const part = (name) => document.getElementById(name);
 
 // The latest answers; null before the first ones.
 let latest = null;
+let caller = null;
 let timer = 0;
 // Rises with each refresh: an answer that comes late does not replace a later one.
 let turn = 0;
 
-async function refresh() {
+async function refresh(pause = PAUSE) {
   const mine = ++turn;
   clearTimeout(timer);
   if (document.hidden) {
@@ -30,102 +54,107 @@ async function refresh() {
   if (mine !== turn) {
     return;
   }
-  timer = setTimeout(refresh, PAUSE);
+  timer = setTimeout(refresh, pause);
+  renew(part("caller"), introduction(caller, ({ message }) => announce(`You are still signed in: ${message}.`)));
   if (answer instanceof Error) {
     showFailure(answer);
   } else {
+    const hasMoved = latest !== null && latest.place !== answer.place;
     latest = answer;
-    show();
+    show(hasMoved);
   }
 }
 
 async function read() {
-  const { pool, page, find: sought, decision } = chosen();
-  const [status, pools, queue, hosts, found] = await Promise.all([
-    ask("ClusterService/GetClusterStatus"),
-    ask("PoolService/ListPools", { pageSize: 1000 }),
-    ask("QueueService/ListQueueEntries", { pageSize: 100 }),
-    pool && orProblem(readHosts(pool, page)),
-    sought && orProblem(find(sought, decision))
+  const address = location.hash;
+  const choice = chosen();
+  ({ caller } = await ask("RoleService/GetCaller"));
+  meet(caller);
+  const [status, { pools, nextPageToken }] = await Promise.all([
+    ask("ClusterService/GetClusterStatus"), ask("PoolService/ListPools", { pageSize: 1000 })
   ]);
-  return { status, pools, queue, hosts, found, time: now() };
-}
-
-// The broker may reject the text that the user typed. The rest of the page is still valid.
-function orProblem(answer) {
-  return answer.catch((failure) => {
-    if (failure.code === "invalid_argument" || failure.code === "not_found") {
-      return { problem: failure.message };
+  const site = { status, pools, hasMorePools: nextPageToken !== "" };
+  const view = choice.pool ? "hosts" : Object.hasOwn(PAGES, choice.view) ? choice.view : "";
+  const page = choice.find ? found : PAGES[view].page;
+  const before = latest?.address === address ? latest.data : undefined;
+  const outcome = await page.read(choice, site, before).then((data) => ({ data }), (failure) => {
+    if (!PROBLEMS.includes(failure.code)) {
+      throw failure;
     }
-    throw failure;
+    return { problem: failure.message };
   });
+  const place = JSON.stringify([choice.site, view, choice.find, choice.page]);
+  return { ...outcome, address, place, choice, view: choice.find ? null : view, page, site, time: now() };
 }
 
-function show() {
-  const { status, pools, queue, hosts, found, time } = latest;
+function show(hasMoved) {
+  const { data, problem, place, choice, view, page, site, time } = latest;
   part("identify").hidden = true;
-  part("figures").hidden = false;
   part("search").hidden = false;
-  document.body.classList.toggle("old", !status.hasQuorum);
-  renew(part("site"), status.siteId);
-  renew(part("freshness"), `as ${status.header.broker} knew it at ${clock(time)}`);
-  showVerdict(part("verdict"), status, pools.pools);
-  showPools(part("pools"), pools.pools, !pools.nextPageToken, show);
-  showQueue(part("queue"), queue.queueEntries, queue.nextPageToken !== "");
-  showBrokers(part("brokers"), status);
-  showDetail(part("hosts"), hosts, showHosts);
-  showDetail(part("found"), found, showFound);
-}
-
-function showDetail(section, detail, show) {
-  section.hidden = !detail;
-  if (detail?.problem) {
-    renew(section,
-      element("h2", { id: `${section.id}-heading`, tabindex: "-1" }, "Not found"),
-      element("a", { class: "close", href: link({}) }, "Close"),
-      element("p", null, detail.problem));
-  } else if (detail) {
-    show(section, detail);
+  document.body.classList.toggle("old", !site.status.hasQuorum);
+  renew(part("site"), site.status.siteId);
+  renew(part("freshness"), `As broker ${site.status.header.broker} knew it at ${clock(time)}`);
+  renew(part("pages"), Object.entries(PAGES).filter(([, { needs }]) => !needs || may(needs)).map(([name, { label }]) =>
+    element("a", { href: link({ view: name }), "aria-current": name === view && "page" }, label)));
+  renew(part("alarm"), !site.status.hasQuorum && page !== overview && noPrimary(site.status));
+  const focused = document.activeElement;
+  renew(part("page"), element("div", { "data-key": place }, problem
+    ? [heading("Nothing to show"), element("p", null, sentence(problem))]
+    : page.show(data, site, choice, () => show(false))));
+  const title = part("page").querySelector("h1");
+  document.title = `${title.textContent} – Usher`;
+  if (hasMoved || !focused.isConnected) {
+    title.focus({ preventScroll: true });
+  }
+  if (hasMoved) {
+    scrollTo(0, 0);
   }
 }
 
 function showFailure(failure) {
   if (!(failure instanceof Failure)) {
-    console.error(failure);
+    reportError(failure);
   }
-  const isStranger = failure.code === "unauthenticated" || failure.code === "permission_denied";
   const sites = failure.facts?.served;
-  if (isStranger) {
-    token.forget();
-  }
-  if (isStranger || sites) {
-    // Further requests would only fill the broker's log.
-    clearTimeout(timer);
-    latest = null;
-    part("figures").hidden = true;
-    part("search").hidden = true;
-    part("identify").hidden = !isStranger;
-    renew(part("rejection"), failure.message);
-    renew(part("verdict"));
-    if (sites) {
-      showSites(part("verdict"), sites.split(", "));
+  if (failure.code !== "unauthenticated" && failure.code !== "permission_denied" && !sites) {
+    document.body.classList.add("old");
+    document.title = "No answer – Usher";
+    renew(part("alarm"), silence(failure, latest, now()));
+    if (!latest) {
+      renew(part("page"));
     }
     return;
   }
-  document.body.classList.add("old");
-  showSilence(part("verdict"), failure, latest, now());
+  // Further requests would only fill the broker's log.
+  clearTimeout(timer);
+  latest = null;
+  part("search").hidden = true;
+  part("change").close();
+  document.body.classList.remove("old");
+  ["pages", "alarm", "page", "freshness"].forEach((name) => renew(part(name)));
+  if (sites) {
+    renew(part("page"), whichSite(sites.split(", ")));
+  } else {
+    turnAway(failure);
+  }
 }
 
-// Follows a link within the page: reads at once, and brings the reader there.
-async function follow() {
-  const { pool, find: sought } = chosen();
-  part("sought").value = sought;
-  await refresh();
-  const heading = part(sought ? "found-heading" : pool ? "hosts-heading" : "pools-heading");
-  if (heading && (sought || pool)) {
-    heading.focus({ preventScroll: true });
-    heading.scrollIntoView({ block: "nearest" });
+function turnAway({ code, message }) {
+  if (!isInPortal()) {
+    token.forget();
+    renew(part("caller"));
+    part("identify").hidden = false;
+    renew(part("rejection"), sentence(message));
+  } else if (code === "unauthenticated") {
+    location.assign("/?next=console");
+  } else {
+    renew(part("page"), heading("The console needs a role"), element("p", null, sentence(message)));
   }
+}
+
+function follow() {
+  part("sought").value = chosen().find;
+  refresh();
 }
 
 part("search").addEventListener("submit", (event) => {
@@ -141,5 +170,6 @@ part("identify").addEventListener("submit", (event) => {
 });
 
 addEventListener("hashchange", follow);
-document.addEventListener("visibilitychange", refresh);
+addEventListener("changed", () => refresh(SETTLING));
+document.addEventListener("visibilitychange", () => refresh());
 follow();

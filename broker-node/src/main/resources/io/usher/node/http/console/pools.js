@@ -1,6 +1,8 @@
 // Lists the pools with their load, those with problems first.
 import { link } from "./address.js";
-import { bar, burden, element, renew, state, table } from "./dom.js";
+import { offer, offers } from "./dialog.js";
+import { actions, bar, burden, card, element, remark, state, table } from "./dom.js";
+import { drain, newPool, open } from "./drain.js";
 import { rank, remarks } from "./health.js";
 import { count, id, percent } from "./words.js";
 
@@ -23,38 +25,35 @@ const COLUMNS = [
 let filter = "";
 let showsAll = false;
 
-// Shows pools; changed is called when the user selects others.
-export function showPools(section, pools, isWhole, changed) {
+// The pools of the site; redraw is called when the user selects others.
+export function poolCard({ pools, hasMorePools }, redraw) {
   const sorted = pools.filter((pool) => id(pool.name).includes(filter)).sort(byNeed);
   const shown = showsAll ? sorted : sorted.slice(0, FEW);
   const hidden = sorted.length - shown.length;
-  renew(section,
-    element("h2", { id: "pools-heading" }, "Pools"),
-    (pools.length > FEW || filter !== "") && search(changed),
-    pools.length === 0
-      ? element("p", null, "There is no pool. Create one with ", element("code", null, "usher pool create ID"), ".")
-      : table("Pools", COLUMNS, shown, (pool) => pool.name),
-    sorted.length === 0 && pools.length > 0 && element("p", null, "No pool name contains this text."),
-    hidden > 0 && more(`Show ${count(hidden)} more`, changed),
-    !isWhole && element("p", { class: "remark" }, "The site has more pools than this page shows."));
-}
-
-function search(changed) {
-  const field = element("input", { type: "search", id: "pool-filter", autocomplete: "off", spellcheck: "false" });
-  field.addEventListener("input", () => {
-    filter = field.value.trim().toLowerCase();
-    changed();
-  });
-  return element("p", { class: "filter" }, element("label", { for: "pool-filter" }, "Only pools with "), field);
-}
-
-function more(text, changed) {
-  const button = element("button", { type: "button" }, text);
-  button.addEventListener("click", () => {
+  const oninput = ({ target }) => {
+    filter = target.value.trim().toLowerCase();
+    redraw();
+  };
+  const onclick = () => {
     showsAll = true;
-    changed();
-  });
-  return button;
+    redraw();
+  };
+  return card("Pools",
+    actions(offer("New pool", newPool())),
+    (pools.length > FEW || filter !== "") && element("div", { class: "filters" },
+      element("label", null, "Name contains", element("input", { type: "search", value: filter, oninput }))),
+    table("Pools", [...COLUMNS, offers("PoolService/ControlPoolLogons", logonButtons)], shown, (pool) => pool.name),
+    sorted.length === 0 && element("p", null, "No pool name contains this text."),
+    hidden > 0 && element("p", null, element("button", { type: "button", onclick }, `Show ${count(hidden)} more`)),
+    hasMorePools && remark("The site has more pools than this page shows."));
+}
+
+// Whether a lost host is closed does not show in the figures of its pool.
+export function logonButtons(pool) {
+  return [
+    pool.openHostCount + pool.lostHostCount > 0 && offer("Drain", drain(pool.name, pool)),
+    pool.openHostCount < pool.hostCount && offer("Open", open(pool.name))
+  ];
 }
 
 function byNeed(one, other) {
@@ -79,7 +78,7 @@ function fullness(pool) {
   return pool.hostCount > 0 && pool.freeSeatCount === 0 ? "bad" : "";
 }
 
-function remarked(pool) {
+export function remarked(pool) {
   const found = remarks(pool);
   return found.length === 0 ? state("good", "open") : found.map(({ level, text }) => state(level, text));
 }

@@ -80,12 +80,68 @@ export const WORDS = {
     "FILTER_EFFECT_UNSPECIFIED": "allows access",
     "FILTER_EFFECT_ALLOW": "allows access",
     "FILTER_EFFECT_DENY": "denies access"
+  },
+  "Action.Kind": {
+    "KIND_UNSPECIFIED": "unknown",
+    "KIND_LOG_OFF": "Log off",
+    "KIND_DISCONNECT": "Disconnect",
+    "KIND_MESSAGE": "Message",
+    "KIND_RESET": "Reset",
+    "KIND_REBOOT": "Restart"
+  },
+  "Action.State": {
+    "STATE_UNSPECIFIED": "unknown",
+    "STATE_PENDING": "on its way to the host",
+    "STATE_DONE": "done",
+    "STATE_FAILED": "failed",
+    "STATE_TIMED_OUT": "no answer from the host",
+    "STATE_GONE": "no longer needed"
+  },
+  "Resource.State": {
+    "STATE_UNSPECIFIED": "unknown",
+    "STATE_ENABLED": "available",
+    "STATE_DISABLED": "hidden",
+    "STATE_MAINTENANCE": "in maintenance"
+  },
+  "Schedule.Action": {
+    "ACTION_UNSPECIFIED": "unknown",
+    "ACTION_DRAIN": "drain",
+    "ACTION_DRAIN_UNTIL_RESTART": "drain until restart",
+    "ACTION_DISABLE": "disable",
+    "ACTION_LOG_OFF": "log off",
+    "ACTION_ENABLE": "open",
+    "ACTION_MESSAGE": "message",
+    "ACTION_RESET": "reset",
+    "ACTION_REBOOT": "restart"
+  },
+  "NotificationRule.Measure": {
+    "MEASURE_UNSPECIFIED": "an unknown measure",
+    "MEASURE_SEATS": "Seats in use, in percent",
+    "MEASURE_SESSIONS": "Sessions",
+    "MEASURE_LOST_HOSTS": "Lost hosts",
+    "MEASURE_STOPPED_SCHEDULES": "Schedules that were given up"
+  },
+  "Notification.Delivery": {
+    "DELIVERY_UNSPECIFIED": "unknown",
+    "DELIVERY_PENDING": "not delivered yet",
+    "DELIVERY_DELIVERED": "delivered",
+    "DELIVERY_GIVEN_UP": "never delivered"
   }
 };
 
 // The name of a value; an unknown value of a later version is shown unchanged.
 export function word(kind, value) {
   return WORDS[kind][value] ?? value;
+}
+
+// A constant without its prefix, as the command line writes it: log-off of ACTION_LOG_OFF.
+export function plain(constant, prefix) {
+  return constant.slice(prefix.length).toLowerCase().replaceAll("_", "-");
+}
+
+// A message of a broker as a sentence.
+export function sentence(message) {
+  return `${message.charAt(0).toUpperCase()}${message.slice(1)}${message.endsWith(".") ? "" : "."}`;
 }
 
 // The last part of a name: office of pools/office.
@@ -130,6 +186,12 @@ export function clock(milliseconds) {
   return moment.toDateString() === new Date().toDateString()
     ? time
     : `${moment.toLocaleDateString("en-GB", { weekday: "short", day: "numeric", month: "short" })}, ${time}`;
+}
+
+// A day with the hour and minute, in the local time zone.
+export function dayAndTime(milliseconds) {
+  return new Date(milliseconds).toLocaleString("en-GB",
+    { weekday: "short", day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
 }
 
 export function bytes(number) {

@@ -1,0 +1,148 @@
+// Changes of published desktops and applications. See dialog.js.
+import { Objection } from "./dialog.js";
+import { idField } from "./fields.js";
+import { option } from "./shell.js";
+import { id, plain } from "./words.js";
+
+const ALLOW = "FILTER_EFFECT_ALLOW";
+const DENY = "FILTER_EFFECT_DENY";
+// The id of the one rule that the form writes.
+const RULE = "groups";
+
+const NEW = {
+  displayName: "", commandLine: "", pools: [], folder: "", state: "STATE_ENABLED", maintenanceMessage: "",
+  filterRules: [], defaultEffect: ALLOW
+};
+
+// The options that set each field of a resource.
+const OPTIONS = {
+  displayName: (text) => option("display-name", text),
+  commandLine: (text) => option("command-line", text),
+  pools: (pools) => option("pool", pools.map(id).join(",")),
+  folder: (folder) => folder ? option("folder", id(folder)) : "--no-folder",
+  state: (state) => option("state", plain(state, "STATE_")),
+  maintenanceMessage: (text) => option("maintenance-message", text),
+  filterRules: ([rule]) =>
+    rule ? option("rule", `${RULE}: allow; group=${rule.criteria[0].objects.join("|")}`) : "--no-rules",
+  defaultEffect: (effect) => option("default-rule", plain(effect, "FILTER_EFFECT_"))
+};
+
+// The site is {pools, folders}.
+export function publish(site) {
+  const kinds = [["KIND_DESKTOP", "A desktop"], ["KIND_APPLICATION", "An application"]];
+  return {
+    title: "Publish a desktop or an application", verb: "Publish", method: "ResourceService/CreateResource",
+    done: "Published.",
+    fields: [
+      { name: "kind", label: "Kind", kind: "choice", choices: kinds }, idField("office"), ...fields(NEW, site)
+    ],
+    request: (values) => ({ resourceId: values.id, resource: { kind: values.kind, ...changed(NEW, values) } }),
+    command: (values) => [
+      "resource", "create", values.id, option("kind", plain(values.kind, "KIND_")), ...words(changed(NEW, values))
+    ]
+  };
+}
+
+export function edit(resource, site) {
+  const { name, etag, state, maintenanceMessage } = resource;
+  const states = [
+    ["STATE_ENABLED", "Available"], ["STATE_MAINTENANCE", "In maintenance: shown, but refused"],
+    ["STATE_DISABLED", "Hidden"]
+  ];
+  return {
+    title: `Edit ${id(name)}`, verb: "Save", method: "ResourceService/UpdateResource", done: "Saved.",
+    about: !groupsOf(resource) && "Its filtering rules stay as they are; 'usher resource update' changes them.",
+    fields: [
+      { name: "state", label: "State", kind: "choice", choices: states, value: state },
+      {
+        name: "maintenanceMessage", label: "Message for users", value: maintenanceMessage, longest: 512,
+        isOptional: true, when: (values) => values.state === "STATE_MAINTENANCE"
+      },
+      ...fields(resource, site)
+    ],
+    request: (values) => {
+      const changes = changed(resource, values);
+      if (Object.keys(changes).length === 0) {
+        throw new Objection("nothing differs yet", "notice");
+      }
+      return { resource: { name, etag, ...changes }, updateMask: Object.keys(changes).join(",") };
+    },
+    command: (values) => ["resource", "update", id(name), ...words(changed(resource, values)), option("etag", etag)]
+  };
+}
+
+export function withdraw({ name }) {
+  return {
+    title: `Remove ${id(name)}`, verb: "Remove", method: "ResourceService/DeleteResource", isGrave: true,
+    about: "Users no longer see it. Its sessions go on.",
+    request: () => ({ name }),
+    command: () => ["resource", "delete", id(name), "--yes"]
+  };
+}
+
+// The groups that alone may use a resource, none for everybody; null where its rules say more than that.
+export function groupsOf({ filterRules: [rule, ...others], defaultEffect }) {
+  if (!rule) {
+    return defaultEffect === DENY ? null : [];
+  }
+  const [criterion, ...more] = rule.criteria;
+  const isPlain = others.length + more.length === 0 && rule.effect === ALLOW && defaultEffect === DENY
+    && criterion?.kind === "KIND_GROUP" && !criterion.negated;
+  return isPlain ? criterion.objects : null;
+}
+
+function fields(resource, { pools, folders }) {
+  const choices = (objects, kept) =>
+    [...new Set([...objects.map(({ name }) => name), ...kept.filter(Boolean)])].map((name) => [name, id(name)]);
+  return [
+    { name: "displayName", label: "Name for users", value: resource.displayName, longest: 512, isOptional: true },
+    {
+      name: "commandLine", label: "Command line", value: resource.commandLine, longest: 255,
+      hint: "What the host starts, as in libreoffice --writer.",
+      when: ({ kind = resource.kind }) => kind === "KIND_APPLICATION"
+    },
+    { name: "pool", label: "Pool", kind: "choice", choices: choices(pools, resource.pools), value: resource.pools[0] },
+    pools.length > 1 && {
+      name: "spare", label: "If that pool is full", kind: "choice", value: resource.pools[1], isOptional: true,
+      choices: [["", "No other pool"], ...choices(pools, resource.pools)]
+    },
+    folders.length > 0 && {
+      name: "folder", label: "Folder", kind: "choice", value: resource.folder, isOptional: true,
+      choices: [["", "None"], ...choices(folders, [resource.folder])]
+    },
+    groupsOf(resource) && {
+      name: "groups", label: "Only for these groups", kind: "lines", value: groupsOf(resource).join("\n"),
+      isOptional: true, hint: "One in each line. Without any it is for everybody."
+    }
+  ];
+}
+
+// The fields of the resource that the values change.
+function changed(resource, values) {
+  const wanted = {
+    ...values,
+    commandLine: (values.kind ?? resource.kind) === "KIND_APPLICATION" ? values.commandLine : "",
+    pools: [...new Set([values.pool, values.spare, ...resource.pools.slice(2)].filter(Boolean))],
+    ...access(resource, values.groups)
+  };
+  return Object.fromEntries(Object.keys(OPTIONS)
+    .filter((field) => field in wanted && JSON.stringify(wanted[field]) !== JSON.stringify(resource[field]))
+    .map((field) => [field, wanted[field]]));
+}
+
+function access(resource, lines) {
+  const objects = lines?.split("\n").map((line) => line.trim()).filter(Boolean);
+  if (!objects || objects.join("\n") === groupsOf(resource).join("\n")) {
+    return {};
+  }
+  // The command line could not say the same.
+  if (objects.some((group) => /[|;]/.test(group))) {
+    throw new Objection("expected one group in each line, found | or ; in one");
+  }
+  const rule = { ruleId: RULE, effect: ALLOW, criteria: [{ kind: "KIND_GROUP", objects }] };
+  return objects.length > 0 ? { filterRules: [rule], defaultEffect: DENY } : { filterRules: [], defaultEffect: ALLOW };
+}
+
+function words(changes) {
+  return Object.entries(changes).map(([field, value]) => OPTIONS[field](value));
+}

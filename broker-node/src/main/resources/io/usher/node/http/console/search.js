@@ -1,0 +1,86 @@
+// Finds users, sessions, hosts and decisions by a name or an id.
+import { ask, present } from "./api.js";
+import { id } from "./words.js";
+
+const SESSION = /^(sessions\/)?s-\d+-\d+$/;
+const DECISION = /^(decisions\/)?\d+-\d+$/;
+
+// Brokers keep 4096 decisions.
+const MOST_PAGES = 5;
+const PAGE = 1000;
+
+const LATEST = 8;
+
+// Reads everything about the search text; chosen is the decision to explain, empty for the latest.
+export async function find(sought, chosen) {
+  const host = sought.startsWith("hosts/") && await findHost(sought);
+  if (host) {
+    return host;
+  }
+  const named = await findNamed(sought);
+  if (named && isKnown(named)) {
+    return named;
+  }
+  // Names of users may look like ids, too.
+  const ofUser = await findUser(sought, chosen);
+  if (isKnown(ofUser)) {
+    return ofUser;
+  }
+  return await findHost(sought) ?? named ?? ofUser;
+}
+
+// The host of this name with its sessions; null where there is none.
+async function findHost(sought) {
+  const name = `hosts/${id(sought)}`;
+  const found = await present(ask("HostService/GetHost", { name }));
+  if (!found) {
+    return null;
+  }
+  const listed = await ask("SessionService/ListSessions", { host: name, pageSize: 1000 });
+  return { sought, host: found.host, sessions: listed.sessions, waiting: [], decisions: [] };
+}
+
+function isKnown({ sessions, waiting, decision }) {
+  return sessions.length > 0 || waiting.length > 0 || Boolean(decision);
+}
+
+// The session or decision of this id; null for what does not look like one.
+async function findNamed(sought) {
+  if (SESSION.test(sought)) {
+    const name = `sessions/${id(sought)}`;
+    const [found, why] = await Promise.all([
+      present(ask("SessionService/GetSession", { name })), present(ask("DecisionService/ExplainDecision", { name }))
+    ]);
+    return { sought, sessions: found ? [found.session] : [], waiting: [], decisions: [], decision: why?.decision };
+  }
+  if (DECISION.test(sought)) {
+    const why = await present(ask("DecisionService/ExplainDecision", { name: `decisions/${id(sought)}` }));
+    return { sought, sessions: [], waiting: [], decisions: [], decision: why?.decision };
+  }
+  return null;
+}
+
+async function findUser(sought, chosen) {
+  const [listed, queued, decisions] = await Promise.all([
+    ask("SessionService/ListSessions", { user: sought, pageSize: 100 }),
+    ask("QueueService/ListQueueEntries", { user: sought, pageSize: 100 }),
+    latestDecisions(sought)
+  ]);
+  const decision = decisions.find(({ name }) => id(name) === chosen) ?? decisions[0];
+  return { sought, isUser: true, sessions: listed.sessions, waiting: queued.queueEntries, decisions, decision };
+}
+
+// The latest first; the broker lists them the other way round.
+async function latestDecisions(user) {
+  let pageToken = "";
+  let latest = [];
+  for (let page = 0; page < MOST_PAGES; page++) {
+    const listed = await ask("DecisionService/ListDecisions", { user, pageSize: PAGE, pageToken });
+    latest = [...latest, ...listed.decisions].slice(-LATEST);
+    pageToken = listed.nextPageToken;
+    if (!pageToken) {
+      break;
+    }
+  }
+  return latest.reverse();
+}

@@ -1,0 +1,47 @@
+// The console of a new site with TLS, for people with different roles. Prints the command with which a host joins.
+// Arguments: the console's address, and pairs of certificate and key for alice, an administrator, and for olga.
+import assert from "node:assert/strict";
+import { newPage, withBrowser } from "./browser.mjs";
+
+const [address, ...files] = process.argv.slice(2);
+
+async function enter(browser, certPath, keyPath) {
+  const clientCertificates = [{ origin: new URL(address).origin, certPath, keyPath }];
+  const page = await newPage(browser, { ignoreHTTPSErrors: true, clientCertificates });
+  await page.goto(address);
+  return page;
+}
+
+async function call(page, method, data) {
+  const response = await page.request.post(`${address}usher.v1.${method}`, { data });
+  assert.ok(response.ok(), await response.text());
+}
+
+// The buttons of the overview, and whether there is a way to the changes.
+async function offered(page, role) {
+  await page.reload();
+  await page.getByText(`olga · ${role}`).waitFor();
+  return [
+    ...await page.getByRole("main").getByRole("button").allTextContents(),
+    ...await page.getByRole("link", { name: "Changes" }).allTextContents()
+  ];
+}
+
+await withBrowser(async (browser) => {
+  const alice = await enter(browser, files[0], files[1]);
+  await alice.getByRole("button", { name: "Add a host" }).click();
+  await alice.getByRole("button", { name: "Create the token" }).click();
+  console.log(await alice.locator("code", { hasText: "host join" }).textContent());
+  await call(alice, "PoolService/CreatePool", { poolId: "lab", pool: {} });
+  await call(alice, "HostService/AddHost",
+    { hostId: "l1", host: { pool: "pools/lab", agentlessAddress: "127.0.0.1:9" } });
+
+  const olga = await enter(browser, files[2], files[3]);
+  await olga.getByRole("heading", { name: "Sign in" }).waitFor();
+  await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
+  assert.deepEqual(await offered(olga, "auditor"), ["Changes"]);
+  await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_OPERATOR" });
+  await call(alice, "RoleService/RevokeRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
+  assert.deepEqual(await offered(olga, "operator"), ["Drain", "Open"]);
+  assert.deepEqual([...alice.faults, ...olga.faults], []);
+});
