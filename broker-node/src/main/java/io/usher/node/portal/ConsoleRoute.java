@@ -26,6 +26,7 @@ import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.WhatIfServiceGrpc;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
@@ -65,7 +66,8 @@ record ConsoleRoute(BrokerCalls brokers, SignInCookies cookies) implements Handl
                                     RoleServiceGrpc.getServiceDescriptor(),
                                     ScheduleServiceGrpc.getServiceDescriptor(),
                                     SessionServiceGrpc.getServiceDescriptor(),
-                                    SiteServiceGrpc.getServiceDescriptor())
+                                    SiteServiceGrpc.getServiceDescriptor(),
+                                    WhatIfServiceGrpc.getServiceDescriptor())
                             .flatMap(service -> service.getMethods().stream()))
             .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
             .collect(Collectors.toUnmodifiableMap(MethodDescriptor::getFullMethodName, method -> method));
