@@ -1,13 +1,22 @@
 package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +61,8 @@ class JoinIT {
             Files.createDirectories(machine(name).resolve("run/usher"));
             Files.writeString(programs.resolve("usher-broker.service"), unit(name, "server", "broker", ""));
         }
+        Files.writeString(
+                machine("m1").resolve("programs/usher-gateway.service"), unit("m1", "gateway", "gateway", ""));
         Path xrdp = Files.createDirectories(machine("h1").resolve("etc/xrdp"));
         Files.writeString(xrdp.resolve("xrdp.ini"), "[Globals]\nport=3389\nsecurity_layer=negotiate\n");
         Files.writeString(machine("h1").resolve("programs/xrdp.service"), "exec sleep 600\n");
@@ -102,7 +115,14 @@ class JoinIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void fiveCommandsMakeASiteThatOutlivesItsFirstMachine() throws Exception {
-        String created = setUp("m1", 1, "site create bremen");
+        String portal = network + "1:" + FreePorts.next(1);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(setUp("m1", 1, "site create bremen --portal-listen 127.0.0.1:" + taken.getLocalPort()))
+                    .contains("There is no portal", "usher broker join");
+        }
+        String created = setUp("m1", 1, "site create bremen --portal-listen " + portal);
+        assertThat(created).contains("https://" + portal + "/", "usher console");
+        await().atMost(Duration.ofMinutes(1)).until(() -> health(portal) == 200);
         setUp("m2", 2, line(created, "broker join \\S+"));
         setUp("m3", 3, line(created, "broker join \\S+"));
         String joined = setUp("h1", 4, line(created, "host join \\S+ --pool office"));
@@ -118,6 +138,20 @@ class JoinIT {
         assertThat(setUp("h1", 4, "host leave --yes")).contains("remove host h1 from the site");
         assertThat(usher("host list -o name")).isBlank();
         assertThat(machine("h1").resolve("etc/xrdp/xrdp.ini")).content().contains("port=3389\n");
+    }
+
+    /** Asks as a browser that trusts the authority which the command named. */
+    private int health(String portal) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        Path authority = machine("m1").resolve("var/lib/usher-gateway/portal-ca.crt");
+        tls.init(null, new TrustManager[] {ReloadedTls.trust(authority)}, null);
+        HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + portal + "/healthz"))
+                .build();
+        return HttpClient.newBuilder()
+                .sslContext(tls)
+                .build()
+                .send(request, BodyHandlers.discarding())
+                .statusCode();
     }
 
     private static String line(String printed, String pattern) {

@@ -1,10 +1,7 @@
 package io.usher.node.config;
 
-import com.google.common.net.InetAddresses;
-import com.google.common.net.InternetDomainName;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
-import io.usher.node.config.option.OptionType;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.directory.DirectorySettings.DirectBind;
 import io.usher.node.directory.DirectorySyntax;
@@ -14,13 +11,6 @@ import java.util.List;
 
 /** The options of {@code usher gateway} for its portal, each declared once. */
 final class PortalOptions {
-    private static final OptionType<String> HOST = OptionTypes.text(
-            "HOST",
-            "a host name of at most 64 ASCII characters or an IP address, such as desktops.example.net",
-            text -> text.matches("[\\w.:-]{1,64}")
-                    && (InetAddresses.isInetAddress(text)
-                            || (InternetDomainName.isValid(text) && !text.endsWith("."))));
-
     static final Option<Address> LISTEN = Option.optional(
             "portal.listen",
             OptionTypes.ADDRESS,
@@ -37,7 +27,7 @@ final class PortalOptions {
             "portal.key", OptionTypes.FILE, "/etc/usher/portal.key", "Private key of portal.certificate, PEM.");
     static final Option<List<String>> NAMES = Option.optional(
             "portal.names",
-            new ListType<>(HOST),
+            new ListType<>(OptionTypes.HOST),
             "['desktops.example.net', '10.0.0.7']",
             "Names and addresses in the certificate that the gateway makes. Default: the host of",
             "portal.listen. After a change, browsers must be given the new portal-ca.crt.");

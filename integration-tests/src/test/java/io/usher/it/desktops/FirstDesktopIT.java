@@ -53,6 +53,9 @@ class FirstDesktopIT {
             String login = line(created, "usher login \\S+");
             typeAtHome(lab, login + " && usher resource create desktop --pool office");
             assertThat(commands).hasSize(10);
+            assertThat(m1.type("curl --fail --silent --show-error --location --noproxy '*'"
+                            + " --cacert /var/lib/usher-gateway/portal-ca.crt " + line(created, "https://[\\d.]+/")))
+                    .containsIgnoringCase("<!doctype html>");
 
             Assignment first = assign(lab);
             DesktopClient window = lab.connect(ALICE, first.getEndpoint(), first.getTicket(), 0);

@@ -5,6 +5,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.setup.JoinSite.Written;
 import io.usher.node.cli.setup.MachineFolders.Service;
+import io.usher.node.cli.setup.PortalSetup.Portal;
 import io.usher.node.enrollment.EnrollmentClient.Joined;
 import io.usher.node.enrollment.EnrollmentClient.Newcomer;
 import io.usher.node.enrollment.JoinTokenText;
@@ -15,33 +16,38 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes this machine a gateway of a site. */
 @Command(
         name = "join",
         description = {
-            "Make this machine a gateway, where ordinary RDP clients get a published desktop at port 3389.",
+            "Make this machine a gateway: the portal for browsers at port 443, a desktop for RDP clients at 3389.",
             "Run it as root. After a mistake or an interruption, run it again."
         },
-        footer = {"  usher gateway join usher_AQMG…", "  usher gateway join usher_AQMG… --resource lab"})
+        footer = {"  usher gateway join usher_AQMG…", "  usher gateway join usher_AQMG… --name desktops.example.net"})
 public final class GatewayJoinCommand extends JoinCommand {
     @Option(
             names = "--resource",
             paramLabel = "RESOURCE",
             converter = NameConverter.ResourceId.class,
             defaultValue = "desktop",
-            description = "The published desktop that clients get. Default: ${DEFAULT-VALUE}.")
+            description = "The published desktop that RDP clients get. Default: ${DEFAULT-VALUE}.")
     private String resource = "";
+
+    @Mixin
+    private PortalSetup portal;
 
     @Override
     SetupPlan plan() {
         MachineFolders folders = folders();
         JoinTokenText token = token(Purpose.PURPOSE_GATEWAY);
         String id = id();
+        Optional<Portal> wanted = portal.plan(this, id, () -> address(token));
         Written written = new Written(
                 name(),
-                joined -> new ServiceText(folders).gateway(id, resource, joined.brokers()),
+                joined -> new ServiceText(folders).gateway(id, resource, true, wanted, joined.brokers()),
                 PresentConfiguration.ofGateway(folders)
                         .map(config -> new Joined(token.site(), config.brokers(), Optional.empty())));
         return new SetupPlan(List.of(
@@ -49,7 +55,7 @@ public final class GatewayJoinCommand extends JoinCommand {
                 new StartService(
                         new MachineService(Service.GATEWAY, folders, programs()),
                         "clients can connect",
-                        GatewayJoinCommand::missing)));
+                        () -> wanted.flatMap(Portal::missing).or(GatewayJoinCommand::missing))));
     }
 
     @Override
@@ -77,5 +83,6 @@ public final class GatewayJoinCommand extends JoinCommand {
     void finish(PrintWriter out) {
         out.println();
         out.println("RDP clients that connect to this machine with a user name get " + resource + ".");
+        portal.report(out, folders());
     }
 }

@@ -1,7 +1,9 @@
 package io.usher.node.cli.setup;
 
 import io.usher.node.cli.setup.MachineFolders.Service;
+import io.usher.node.cli.setup.PortalSetup.Portal;
 import io.usher.node.config.Address;
+import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.OptionTypes;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,18 +70,38 @@ record ServiceText(MachineFolders folders) {
     }
 
     /**
-     * A gateway that publishes one desktop.
+     * A gateway.
      *
-     * @param resource id of the desktop
+     * @param resource id of the desktop that RDP clients get
+     * @param hasRdpPort whether it listens where RDP clients expect a desktop
      */
-    String gateway(String name, String resource, List<Address> brokers) {
-        return """
-                # 'usher config sample gateway' explains all options. Restart usher-gateway.service after a change.
+    String gateway(String name, String resource, boolean hasRdpPort, Optional<Portal> portal, List<Address> brokers) {
+        String port = """
                 # Clients that connect to this port get the published desktop '%s'. Each further one needs its own port.
                 ports: ['0.0.0.0:%d=%s']
-                gateway:
-                  name: %s
-                """.formatted(resource, RDP_PORT, resource, name) + brokers(brokers) + certificates(Service.GATEWAY);
+                """.formatted(resource, RDP_PORT, resource);
+        return "# 'usher config sample gateway' explains all options. Restart usher-gateway.service after a change.\n"
+                + (hasRdpPort ? port : "")
+                + "gateway:\n  name: " + name + "\n"
+                + portal.map(wanted -> portal(wanted, resource)).orElse("")
+                + brokers(brokers)
+                + certificates(Service.GATEWAY);
+    }
+
+    private static String portal(Portal portal, String resource) {
+        return """
+
+                # Browsers arrive here. Without a section 'sign-in', people use their accounts on the hosts.
+                portal:
+                  listen: %s
+                  # The gateway makes and renews a certificate for these names.
+                  names: %s
+                  # RDP clients that connect to the same port get this desktop.
+                  resource: %s
+                """.formatted(
+                        OptionTypes.ADDRESS.write(portal.listen()),
+                        new ListType<>(OptionTypes.HOST).write(portal.names()),
+                        resource);
     }
 
     private static String brokers(List<Address> brokers) {

@@ -63,6 +63,10 @@ public abstract class SetupCommand implements Callable<Integer> {
     /** Says what comes next, when all steps are done. */
     abstract void finish(PrintWriter out);
 
+    final boolean isDryRun() {
+        return dryRun.isGiven();
+    }
+
     final MachineFolders folders() {
         return new MachineFolders(root);
     }

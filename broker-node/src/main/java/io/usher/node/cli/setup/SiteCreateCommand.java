@@ -5,6 +5,7 @@ import io.usher.node.cli.client.NewJoinToken;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.setup.MachineFolders.Service;
+import io.usher.node.cli.setup.PortalSetup.Portal;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.JoinToken;
 import io.usher.proto.v1.JoinToken.Purpose;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Create a site whose first broker is this machine: authority, certificates, configuration, service.",
+            "Create a site whose first broker is this machine: authority, certificates, configuration, service, and"
+                    + " a gateway with the portal for browsers.",
             "Run it as root. It ends with the commands that add further brokers, hosts and people. After a mistake or"
                     + " an interruption, run it again."
         },
@@ -50,6 +52,9 @@ public final class SiteCreateCommand extends SetupCommand {
     @Mixin
     private NameOptions names;
 
+    @Mixin
+    private PortalSetup portal;
+
     @Override
     SetupPlan plan() {
         MachineFolders folders = folders();
@@ -69,9 +74,24 @@ public final class SiteCreateCommand extends SetupCommand {
                 new StartService(new MachineService(Service.BROKER, folders, programs()), "it serves", broker::missing),
                 new GrantedRole(broker, Role.ROLE_AGENT, "ou:agents"),
                 new GrantedRole(broker, Role.ROLE_GATEWAY, "ou:gateways"),
+                new GrantedRole(broker, Role.ROLE_PORTAL, "ou:gateways"),
                 new GrantedRole(broker, Role.ROLE_ADMIN, "cn:" + administrator())));
         pool.ifPresent(first -> steps.add(new CreatedPool(broker, first)));
+        portal.plan(this, id, api::host).ifPresent(wanted -> steps.addAll(gateway(id, api, wanted)));
         return new SetupPlan(steps);
+    }
+
+    /** It leaves the port of RDP free, since this machine may become a host, too. */
+    private List<SetupStep> gateway(String id, Address api, Portal wanted) {
+        MachineFolders folders = folders();
+        String text = new ServiceText(folders).gateway(id, "desktop", false, Optional.of(wanted), List.of(api));
+        return List.of(
+                new FirstGatewayCertificate(folders, id, surroundings().clock().instant()),
+                new WrittenConfiguration(folders.configuration(Service.GATEWAY), name(), text),
+                new StartService(
+                        new MachineService(Service.GATEWAY, folders, programs()),
+                        "browsers can connect",
+                        wanted::missing));
     }
 
     /** What a broker is called by others and by itself. */
@@ -93,6 +113,11 @@ public final class SiteCreateCommand extends SetupCommand {
         out.println("On your own machine, to administer the site as " + administrator() + ":");
         out.println("  usher login "
                 + token(of(Purpose.PURPOSE_USER).setUser(administrator()).setMaxUses(1)));
+        Optional<String> url = portal.report(out, folders());
+        if (url.isPresent()) {
+            out.println("After 'usher login', this command prints a link that signs you in to the console there:");
+            out.println("  usher console --url " + url.get());
+        }
     }
 
     private String token(JoinToken.Builder token) {

@@ -1,5 +1,7 @@
 package io.usher.node.config.option;
 
+import com.google.common.net.InetAddresses;
+import com.google.common.net.InternetDomainName;
 import io.usher.core.model.AddressRange;
 import io.usher.node.config.Address;
 import io.usher.node.config.DurationText;
@@ -40,6 +42,12 @@ public final class OptionTypes {
             "host:port, such as 127.0.0.1:7400",
             OptionTypes::address,
             address -> plain(address.toString()));
+
+    public static final String HOST_FORM =
+            "an IP address or a host name of at most 64 ASCII characters, such as desktops.example.net";
+
+    /** A name that a certificate can have. */
+    public static final OptionType<String> HOST = text("HOST", HOST_FORM, OptionTypes::isHost);
 
     public static final OptionType<PublishedPort> PUBLISHED_PORT = new ScalarType<>(
             "HOST:PORT=RESOURCE",
@@ -162,6 +170,11 @@ public final class OptionTypes {
             throw new IllegalArgumentException("no identifier");
         }
         return text;
+    }
+
+    public static boolean isHost(String text) {
+        return text.matches("[A-Za-z0-9.:-]{1,64}")
+                && (InetAddresses.isInetAddress(text) || (InternetDomainName.isValid(text) && !text.endsWith(".")));
     }
 
     private static URI issuer(String text) {
