@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +32,7 @@ final class ServerConnection implements AutoCloseable {
     private static final int LDAP_PORT = 389;
     private static final int LDAPS_PORT = 636;
     private static final int CONNECT_MILLIS = 4_000;
+    private static final int NO_LIMIT = 0;
     private static final String ACTIVE_DIRECTORY = "1.2.840.113556.1.4.800";
 
     /** How servers answer a wrong password, an unknown or a locked account, and one without a password. */
@@ -69,23 +69,18 @@ final class ServerConnection implements AutoCloseable {
         int port = server.getPort() < 0 ? usualPort : server.getPort();
         try {
             socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-            connection.setSocketFactory(new Connected(isLdaps ? secured(host, port) : socket));
+            // The library starts the handshake. A second start would renew the keys, which Samba never answers.
+            connection.setSocketFactory(new Connected(isLdaps ? tls.createSocket(socket, host, port, true) : socket));
         } catch (IOException e) {
             throw new LDAPException(ResultCode.CONNECT_ERROR, e);
         }
-        connection.connect(host, socket.getInetAddress(), port, CONNECT_MILLIS);
+        connection.connect(host, socket.getInetAddress(), port, NO_LIMIT);
         if (!isLdaps) {
             ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
             if (!result.getResultCode().equals(ResultCode.SUCCESS)) {
                 throw new LDAPException(result);
             }
         }
-    }
-
-    private Socket secured(String host, int port) throws IOException {
-        SSLSocket secured = (SSLSocket) tls.createSocket(socket, host, port, true);
-        secured.startHandshake();
-        return secured;
     }
 
     /** Returns whether the server accepts the password. */
