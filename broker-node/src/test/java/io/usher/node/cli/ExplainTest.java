@@ -10,6 +10,8 @@ import io.usher.proto.v1.Decision.Candidate;
 import io.usher.proto.v1.Decision.Verdict;
 import io.usher.proto.v1.ExplainDecisionRequest;
 import io.usher.proto.v1.ExplainDecisionResponse;
+import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListDecisionsResponse;
 import java.util.ArrayList;
@@ -62,6 +64,22 @@ class ExplainTest {
                         h3    full      -       -         -       -     -       all seats are taken
                         (and 1 more, counted above)
                         """);
+    }
+
+    @Test
+    void saysWhatIsAnEstimateOnAHostWithoutAnAgent() {
+        Decision decision = decision(
+                BalancingMethod.BALANCING_METHOD_LEAST_SESSIONS, candidate("h2", 0, 100), candidate("h1", 1, 100));
+        broker.answer("GetHost", GetHostResponse.getDefaultInstance());
+        assertThat(explain(decision)).doesNotContain("estimate");
+
+        broker.answer(
+                "GetHost",
+                GetHostResponse.newBuilder()
+                        .setHost(Host.newBuilder().setAgentlessAddress("h2:3389"))
+                        .build());
+
+        assertThat(explain(decision)).contains("h2 has no agent: its sessions are an estimate");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.usher.node.cli.session;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.Advice;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
@@ -16,6 +17,8 @@ import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.ExplainDecisionRequest;
 import io.usher.proto.v1.ExplainDecisionResponse;
+import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListDecisionsResponse;
 import java.util.Optional;
@@ -77,12 +80,35 @@ public final class ExplainCommand extends ReadCommand {
             next(response.getDecision()).ifPresent(advice -> printer.line("What to do: " + advice));
             printer.line("");
             DecisionText.print(response.getDecision(), printer);
+            String host = response.getDecision().getChosenHost();
+            if (!host.isEmpty() && isAgentless(broker, host)) {
+                printer.line("");
+                printer.line(
+                        Wording.id(host) + " has no agent: its sessions are an estimate from the connections that a"
+                                + " gateway passed on, and its load is unknown.");
+            }
         } else if (printer.format() == OutputFormat.NAME) {
             printer.line(response.getDecision().getName());
         } else {
             printer.message(response);
         }
         return ExitCode.DONE;
+    }
+
+    private boolean isAgentless(BrokerClient broker, String host) {
+        GetHostRequest request = GetHostRequest.newBuilder()
+                .setName(host)
+                .setConsistency(consistency())
+                .build();
+        try {
+            return !broker.call(HostServiceGrpc.getGetHostMethod(), request)
+                    .getHost()
+                    .getAgentlessAddress()
+                    .isEmpty();
+        } catch (CallFailedException e) {
+            // The remark only accompanies an answer: the host may be removed, or hidden from this caller.
+            return false;
+        }
     }
 
     /** What to do for a user who got no session. */
