@@ -414,6 +414,8 @@
             <compilerArgs>
               <arg>-Xlint:${lint}</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise the JVM generates classes to join texts, and a command waits for that at every start. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
             <!-- No annotation processors: nothing is generated behind the reader's back. -->
             <proc>none</proc>

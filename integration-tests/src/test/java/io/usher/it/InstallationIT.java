@@ -65,7 +65,8 @@ class InstallationIT {
                     .anyMatch(line -> line.contains("io.usher.proto.v1.ListPoolsResponse "))
                     .noneMatch(line -> line.contains("ch.qos.logback."))
                     .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
-                    .hasSizeLessThan(4000);
+                    .noneMatch(line -> line.contains(" io.netty."))
+                    .hasSizeLessThan(2500);
         }
     }
 

@@ -55,20 +55,39 @@ final class ArchiveRun {
         int firstPort = FreePorts.next(3 * BROKERS.size());
         String address = address(firstPort);
         // No broker runs yet, but this call sets up logging, which must not happen twice at once.
-        run(IS_IT_THERE, address);
+        run(IS_IT_THERE, Map.of("USHER_SERVER", address));
+        Map<String, String> caller = issueCertificates(folder.resolve("pki"), address);
         String peers = peers(firstPort);
         CompletableFuture<Void> ended = new CompletableFuture<>();
         for (String broker : BROKERS) {
             Path file = folder.resolve(broker + ".yaml");
             Files.writeString(
                     file,
-                    "broker: {id: " + broker + "}\nstorage: {directory: '" + folder.resolve(broker) + "'}\n" + peers);
+                    "broker: {id: " + broker + "}\nstorage: {directory: '" + folder.resolve(broker) + "'}\n" + peers
+                            + (broker.equals("b1") ? tls(folder.resolve("pki/b1")) : ""));
             start(List.of("server", "--config=" + file, "--storage-first-start=true"), ended);
         }
-        awaitBroker(address, ended);
-        COMMANDS.forEach(command -> run(command, address));
+        awaitBroker(caller, ended);
+        COMMANDS.forEach(command -> run(command, caller));
         // Ends the brokers, too: they have a hook for that.
         System.exit(0);
+    }
+
+    /** Real sites use TLS, whose classes are a third of those of a command. Returns the environment of a caller. */
+    private static Map<String, String> issueCertificates(Path pki, String address) {
+        run(List.of("pki", "init", "--dir=" + pki), Map.of());
+        run(List.of("pki", "issue", "broker", "b1", "--address=127.0.0.1", "--dir=" + pki), Map.of());
+        run(List.of("pki", "issue", "user", "admin", "--dir=" + pki), Map.of());
+        return Map.of(
+                "USHER_SERVER", address,
+                "USHER_CA", pki.resolve("admin/ca.crt").toString(),
+                "USHER_CERT", pki.resolve("admin/user.crt").toString(),
+                "USHER_KEY", pki.resolve("admin/user.key").toString());
+    }
+
+    private static String tls(Path files) {
+        return "security: {administrators: ['cn:admin']}\napi-tls: {certificate: '" + files.resolve("api.crt")
+                + "', key: '" + files.resolve("api.key") + "', client-ca: '" + files.resolve("ca.crt") + "'}\n";
     }
 
     private static String peers(int firstPort) {
@@ -89,7 +108,7 @@ final class ArchiveRun {
     private static void start(List<String> server, CompletableFuture<Void> ended) {
         Thread thread = new Thread(
                 () -> {
-                    int exit = run(server, "");
+                    int exit = run(server, Map.of());
                     ended.completeExceptionally(new IllegalStateException("a broker ended with status " + exit));
                 },
                 "rehearsal-server");
@@ -97,22 +116,23 @@ final class ArchiveRun {
         thread.start();
     }
 
-    private static void awaitBroker(String address, CompletableFuture<Void> ended) throws InterruptedException {
+    private static void awaitBroker(Map<String, String> caller, CompletableFuture<Void> ended)
+            throws InterruptedException {
         long end = System.nanoTime() + LIMIT.toNanos();
-        while (run(IS_IT_THERE, address) != ExitCode.DONE.code()) {
+        while (run(IS_IT_THERE, caller) != ExitCode.DONE.code()) {
             // Ends the wait for a site that cannot start.
             ended.getNow(null);
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("expected a broker on " + address + " within " + LIMIT);
+                throw new IllegalStateException("expected a broker within " + LIMIT);
             }
             TimeUnit.MILLISECONDS.sleep(100);
         }
     }
 
     /** The exit codes do not matter otherwise: a refusal, too, loads classes that refusals need. */
-    private static int run(List<String> command, String broker) {
-        Surroundings surroundings = new Surroundings(
-                Map.of("USHER_SERVER", broker), Clock.systemUTC(), new ConsoleTerminal(), Starters.ofThisBuild());
+    private static int run(List<String> command, Map<String, String> environment) {
+        Surroundings surroundings =
+                new Surroundings(environment, Clock.systemUTC(), new ConsoleTerminal(), Starters.ofThisBuild());
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         String[] arguments = command.toArray(String[]::new);
         return Main.commandLineFor(surroundings, arguments)

@@ -13,6 +13,11 @@ import picocli.CommandLine;
 
 /** Starts the command line and is the only place that ends the process. */
 public final class Main {
+    static {
+        // No option uses these converters of picocli, which loads all their types to register them.
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+    }
+
     private Main() {}
 
     /**

@@ -39,7 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The root of the command line. */
@@ -63,7 +63,7 @@ public final class UsherCommand extends CommandGroup {
     static final String NAME = "usher";
 
     /** The commands below it, in the order of the help. */
-    private static final Map<String, Supplier<Object>> SUBCOMMANDS = subcommands();
+    private static final Map<String, Class<?>> SUBCOMMANDS = subcommands();
 
     static final List<String> NAMES = List.copyOf(SUBCOMMANDS.keySet());
 
@@ -79,52 +79,56 @@ public final class UsherCommand extends CommandGroup {
 
     /** Makes one of the commands by its name. They are made one by one, because each takes its time. */
     static Object subcommand(String name) {
-        return Objects.requireNonNull(SUBCOMMANDS.get(name), name).get();
+        try {
+            return CommandLine.defaultFactory().create(Objects.requireNonNull(SUBCOMMANDS.get(name), name));
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot make the command " + name, e);
+        }
     }
 
-    private static Map<String, Supplier<Object>> subcommands() {
-        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("cluster", ClusterCommand::new);
-        commands.put("site", SiteCommand::new);
-        commands.put("apply", ApplyCommand::new);
-        commands.put("export", ExportCommand::new);
-        commands.put("broker", BrokerCommand::new);
-        commands.put("role", RoleCommand::new);
-        commands.put("token", TokenCommand::new);
-        commands.put("certificate", CertificateCommand::new);
-        commands.put("sign-out", SignOutCommand::new);
-        commands.put("audit", AuditCommand::new);
-        commands.put("pool", PoolCommand::new);
-        commands.put("binding", BindingCommand::new);
-        commands.put("queue", QueueCommand::new);
-        commands.put("replay", ReplayCommand::new);
-        commands.put("scaling", ScalingCommand::new);
-        commands.put("schedule", ScheduleCommand::new);
-        commands.put("notification", NotificationCommand::new);
-        commands.put("host", HostCommand::new);
-        commands.put("resource", ResourceCommand::new);
-        commands.put("folder", FolderCommand::new);
-        commands.put("session", SessionCommand::new);
-        commands.put("action", ActionCommand::new);
-        commands.put("assign", AssignCommand::new);
-        commands.put("explain", ExplainCommand::new);
-        commands.put("what-if", WhatIfCommand::new);
-        commands.put("decision", DecisionCommand::new);
-        commands.put("watch", WatchCommand::new);
-        commands.put("backup", BackupCommand::new);
+    private static Map<String, Class<?>> subcommands() {
+        Map<String, Class<?>> commands = new LinkedHashMap<>();
+        commands.put("cluster", ClusterCommand.class);
+        commands.put("site", SiteCommand.class);
+        commands.put("apply", ApplyCommand.class);
+        commands.put("export", ExportCommand.class);
+        commands.put("broker", BrokerCommand.class);
+        commands.put("role", RoleCommand.class);
+        commands.put("token", TokenCommand.class);
+        commands.put("certificate", CertificateCommand.class);
+        commands.put("sign-out", SignOutCommand.class);
+        commands.put("audit", AuditCommand.class);
+        commands.put("pool", PoolCommand.class);
+        commands.put("binding", BindingCommand.class);
+        commands.put("queue", QueueCommand.class);
+        commands.put("replay", ReplayCommand.class);
+        commands.put("scaling", ScalingCommand.class);
+        commands.put("schedule", ScheduleCommand.class);
+        commands.put("notification", NotificationCommand.class);
+        commands.put("host", HostCommand.class);
+        commands.put("resource", ResourceCommand.class);
+        commands.put("folder", FolderCommand.class);
+        commands.put("session", SessionCommand.class);
+        commands.put("action", ActionCommand.class);
+        commands.put("assign", AssignCommand.class);
+        commands.put("explain", ExplainCommand.class);
+        commands.put("what-if", WhatIfCommand.class);
+        commands.put("decision", DecisionCommand.class);
+        commands.put("watch", WatchCommand.class);
+        commands.put("backup", BackupCommand.class);
         addThoseOfThisMachine(commands);
         return commands;
     }
 
-    private static void addThoseOfThisMachine(Map<String, Supplier<Object>> commands) {
-        commands.put("server", ServerCommand::new);
-        commands.put("agent", AgentCommand::new);
-        commands.put("gateway", GatewayCommand::new);
-        commands.put("config", ConfigCommand::new);
-        commands.put("pki", PkiCommand::new);
-        commands.put("login", LoginCommand::new);
-        commands.put("logout", LogoutCommand::new);
-        commands.put("console", ConsoleCommand::new);
-        commands.put(CompletionCommand.NAME, CompletionCommand::new);
+    private static void addThoseOfThisMachine(Map<String, Class<?>> commands) {
+        commands.put("server", ServerCommand.class);
+        commands.put("agent", AgentCommand.class);
+        commands.put("gateway", GatewayCommand.class);
+        commands.put("config", ConfigCommand.class);
+        commands.put("pki", PkiCommand.class);
+        commands.put("login", LoginCommand.class);
+        commands.put("logout", LogoutCommand.class);
+        commands.put("console", ConsoleCommand.class);
+        commands.put(CompletionCommand.NAME, CompletionCommand.class);
     }
 }
