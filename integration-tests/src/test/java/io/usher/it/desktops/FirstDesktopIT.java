@@ -70,7 +70,20 @@ class FirstDesktopIT {
                     LIMIT,
                     () -> h1.type("ss -H -x state established").contains("/xrdp_display_"));
             assertThat(desktopOn(h1)).isEqualTo(desktop);
+            servesPortalsUntilThePackageIsRemoved(h1);
         }
+    }
+
+    private static void servesPortalsUntilThePackageIsRemoved(LabServer host) {
+        String program = "/usr/lib/usher/lib/check-one-time-password";
+        assertThat(host.type("test -x " + program + " && cat /etc/pam.d/xrdp-sesman"))
+                .contains(program);
+        assertThat(host.type("cat /proc/$(systemctl show --value -p MainPID usher-agent)/maps"))
+                .contains("/usr/lib/usher/lib/native/com/sun/jna/", "/libpam.so");
+
+        assertThat(host.type("dpkg --remove usher && cat /etc/pam.d/xrdp-sesman"))
+                .contains("@include common-auth")
+                .doesNotContain(program);
     }
 
     /** As 'apt install xrdp' leaves a machine on which alice has an account. */

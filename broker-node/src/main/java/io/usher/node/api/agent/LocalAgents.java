@@ -68,7 +68,7 @@ public final class LocalAgents implements BrokerAgents {
 
     /** The owner of a dedicated host may be root there, and a disabled host may have been shut out for a reason. */
     private static boolean maySee(BrokerView view, Host host, UserName user) {
-        BindingOwner self = new BindingOwner(DedicationMode.USER, user.value());
+        BindingOwner self = new BindingOwner(DedicationMode.USER, NameForm.lowerCase(user.value()));
         return host.isUp()
                 && host.settings().agentlessAddress().isEmpty()
                 && host.settings().logonControl() != LogonControl.DISABLED
@@ -81,7 +81,7 @@ public final class LocalAgents implements BrokerAgents {
      * counts the failures.
      */
     static Comparator<HostId> preference(NameForm names, UserName user) {
-        int seed = names.user(user).hashCode();
+        int seed = names.user(NameForm.lowerCase(user.value())).hashCode();
         return Comparator.<HostId>comparingLong(host ->
                         new SplittableRandom(((long) seed << 32) + host.value().hashCode()).nextLong())
                 .thenComparing(HostId::value);
