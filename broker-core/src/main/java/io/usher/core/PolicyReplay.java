@@ -108,8 +108,8 @@ public final class PolicyReplay {
         boolean isAssignment = command instanceof AssignSession || command instanceof AdmitNext;
         boolean isRepeated = context.request().flatMap(recorded.view()::answer).isPresent();
         Optional<Ruling> other = isAssignment && !isRepeated
-                ? Optional.of(command.accept(new Deciders(
-                        supposed.view(), context.notBefore(supposed.view().now()))))
+                ? Optional.of(Deciders.decide(
+                        supposed.view(), context.notBefore(supposed.view().now()), command))
                 : Optional.empty();
         Outcome outcome = recorded.apply(context, command);
         List<Event> events = new ArrayList<>(outcome.events());

@@ -1,5 +1,7 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.UserName;
@@ -20,6 +22,7 @@ import java.util.Optional;
  *     for not at all
  * @param prelaunch whether the session is begun before the user asks for it: held for a while, and for the next launch;
  *     never together with a wait
+ * @param useKnownGroups whether the groups of the user's latest sign-in count where the request has none
  */
 public record AssignSession(
         UserName user,
@@ -27,7 +30,8 @@ public record AssignSession(
         ClientInfo client,
         List<GroupName> groups,
         Optional<Duration> mayWait,
-        boolean prelaunch)
+        boolean prelaunch,
+        @AddedLater(level = 3) boolean useKnownGroups)
         implements Command {
 
     /** Shortest wait; anything shorter counts as none. */
@@ -46,6 +50,17 @@ public record AssignSession(
         if (prelaunch && mayWait.isPresent()) {
             throw new IllegalArgumentException("a session that is begun ahead must not wait for a seat");
         }
+    }
+
+    /** A request whose groups are all that count. */
+    public AssignSession(
+            UserName user,
+            ResourceId resource,
+            ClientInfo client,
+            List<GroupName> groups,
+            Optional<Duration> mayWait,
+            boolean prelaunch) {
+        this(user, resource, client, groups, mayWait, prelaunch, false);
     }
 
     /** A request without a prelaunch. */
@@ -71,7 +86,14 @@ public record AssignSession(
 
     /** The same request with another spelling of the user's name. */
     public AssignSession by(UserName spelled) {
-        return spelled.equals(user) ? this : new AssignSession(spelled, resource, client, groups, mayWait, prelaunch);
+        return spelled.equals(user)
+                ? this
+                : new AssignSession(spelled, resource, client, groups, mayWait, prelaunch, useKnownGroups);
+    }
+
+    /** The same request with the groups that the site knows. */
+    public AssignSession in(List<GroupName> known) {
+        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false);
     }
 
     /** The request without the time that it may wait. */
@@ -122,8 +144,14 @@ public record AssignSession(
     }
 
     @Override
+    public FeatureLevel needs() {
+        return useKnownGroups ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+    }
+
+    /** Also without the wish for known groups, which a broker drops until the site has the level for it. */
+    @Override
     public Command asked() {
-        return client.address().isEmpty()
+        return client.address().isEmpty() && !useKnownGroups
                 ? this
                 : new AssignSession(user, resource, client.withoutAddress(), groups, mayWait, prelaunch);
     }

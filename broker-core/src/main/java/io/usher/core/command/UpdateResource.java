@@ -1,6 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceSettings;
 import java.util.Optional;
@@ -12,6 +13,11 @@ import java.util.Optional;
  */
 public record UpdateResource(ResourceId id, Optional<LogPosition> expected, ResourceSettings settings)
         implements Command {
+
+    @Override
+    public FeatureLevel needs() {
+        return settings.needs();
+    }
 
     @Override
     public <R> R accept(CommandHandler<R> handler) {

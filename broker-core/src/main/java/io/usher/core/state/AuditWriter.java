@@ -11,6 +11,7 @@ import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.notification.NotificationRule;
+import io.usher.core.model.resource.Icon;
 import io.usher.core.model.security.AuditChange;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.Former;
@@ -222,8 +223,12 @@ public final class AuditWriter {
         if (changes.size() >= Limits.AUDIT_CHANGES) {
             hasMore = true;
         } else {
-            changes.add(new AuditChange(object, field, shortened(was), shortened(is)));
+            changes.add(new AuditChange(object, field, shown(field, was), shown(field, is)));
         }
+    }
+
+    private static String shown(String field, String value) {
+        return field.equals("settings.icon") ? Icon.readable(value) : shortened(value);
     }
 
     private static String shortened(String text) {

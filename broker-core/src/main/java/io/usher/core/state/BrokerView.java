@@ -20,6 +20,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -187,6 +188,9 @@ public interface BrokerView {
 
     /** The host after which round robin of the pool continues. */
     Optional<HostId> cursor(PoolId pool);
+
+    /** How full a pool has been; the site where none is named. */
+    UsageHistory usage(Optional<PoolId> pool);
 
     /** One of the latest decisions. */
     Optional<Decision> decision(LogPosition position);

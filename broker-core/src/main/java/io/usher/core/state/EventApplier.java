@@ -41,7 +41,9 @@ import io.usher.core.event.EventHandler;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.pool.HourlyUse.Occupancy;
 import io.usher.core.model.pool.Pool;
+import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.SessionTimeouts;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
@@ -73,6 +75,7 @@ final class EventApplier implements EventHandler {
         FeatureLevel level = event.site().featureLevel();
         if (!siteHosts.equals(before) || !level.equals(levelBefore)) {
             state.pools.values().forEach(pool -> state.rankings.poolChanged(pool, siteHosts, level));
+            state.pools.keySet().forEach(this::recount);
         }
         // Would read every session while all callers wait.
         if (!siteHosts.timeouts().equals(before.timeouts()) || !level.equals(levelBefore)) {
@@ -91,10 +94,24 @@ final class EventApplier implements EventHandler {
         Optional<Pool> before = Optional.ofNullable(state.pools.put(event.pool().id(), event.pool()));
         state.bindings.poolChanged(event.pool().id());
         state.rankings.poolChanged(event.pool(), state.siteSettings().hosts(), state.featureLevel());
+        recount(event.pool().id());
         if (before.filter(pool -> pool.settings().hosts().timeouts().equals(timeouts))
                 .isEmpty()) {
             state.hosts.of(event.pool().id()).forEach(host -> state.timeLogOffs(state.sessions.on(host.id())));
         }
+    }
+
+    /** Counts the sessions and seats of a pool anew, since settings decide the seats of its hosts. */
+    void recount(PoolId pool) {
+        Occupancy counted = Occupancy.NONE;
+        for (Host host : state.hosts.of(pool)) {
+            counted = counted.plus(state.seats(host.id()).taken(), seatsOf(host));
+        }
+        state.usage.set(pool, counted);
+    }
+
+    private long seatsOf(Host host) {
+        return host.isUp() ? SeatUse.of(state, host).seats() : 0;
     }
 
     @Override
@@ -155,6 +172,7 @@ final class EventApplier implements EventHandler {
         state.cursors.remove(event.pool());
         state.scalings.remove(event.pool());
         state.rankings.poolDeleted(event.pool());
+        state.usage.remove(event.pool());
     }
 
     @Override
@@ -188,10 +206,14 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(HostChanged event) {
-        Optional<SessionTimeouts> before = state.hosts.find(event.host().id()).map(EventApplier::timeouts);
+        Optional<Host> before = state.hosts.find(event.host().id());
         state.hosts.put(event.host());
+        state.usage.add(
+                event.host().pool(),
+                0,
+                seatsOf(event.host()) - before.map(this::seatsOf).orElse(0L));
         state.rankings.hostChanged(event.host());
-        if (!before.equals(Optional.of(timeouts(event.host())))) {
+        if (!before.map(EventApplier::timeouts).equals(Optional.of(timeouts(event.host())))) {
             state.timeLogOffs(state.sessions.on(event.host().id()));
         }
     }
@@ -202,7 +224,10 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(HostRemoved event) {
-        state.hosts.find(event.host()).ifPresent(state.rankings::hostRemoved);
+        state.hosts.find(event.host()).ifPresent(host -> {
+            state.rankings.hostRemoved(host);
+            state.usage.add(host.pool(), 0, -seatsOf(host));
+        });
         state.hosts.remove(event.host());
     }
 
@@ -213,6 +238,7 @@ final class EventApplier implements EventHandler {
             end(session);
         } else if (state.sessions.put(session)) {
             requireLegalBeginning(session);
+            count(session, 1);
         }
         state.timeLogOffs(List.of(session));
         state.rankings.seatsChanged(session.host());
@@ -221,8 +247,13 @@ final class EventApplier implements EventHandler {
     private void end(Session session) {
         if (state.ended.put(session)) {
             state.sessions.remove(session);
+            count(session, -1);
         }
         state.bindings.used(session.host(), session.status().since());
+    }
+
+    private void count(Session session, int change) {
+        state.usage.add(state.host(session.host()).orElseThrow().pool(), change, 0);
     }
 
     /** Refuses a beginning that the table of transitions forbids; the table of sessions checks existing ones. */

@@ -3,6 +3,7 @@ package io.usher.core.state;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.answer.RememberedAnswer;
 import java.util.List;
@@ -49,6 +50,9 @@ public final class Ledger {
         state.waiting.restore(image.waiting().ended());
         image.decisions().forEach(state.decisions::put);
         state.answers.restore(image.answers(), image.answersDroppedEarly());
+        image.usage().forEach(state.usage::restore);
+        image.pools().forEach(pool -> ledger.applier.recount(pool.id()));
+        state.usage.settle(image.now(), false);
         return ledger;
     }
 
@@ -68,6 +72,7 @@ public final class Ledger {
         }
         events.forEach(applier::apply);
         state.rankings.settle();
+        state.usage.settle(context.now(), state.featureLevel().covers(FeatureLevel.THIRD));
         state.ended.forgetOldest();
         state.actions.forgetOldest();
         state.advance(context.position(), context.now());

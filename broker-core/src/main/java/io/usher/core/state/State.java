@@ -15,6 +15,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -31,6 +32,7 @@ import io.usher.core.placement.Ranking;
 import io.usher.core.state.answer.AnswerWindow;
 import io.usher.core.state.answer.RememberedAnswer;
 import io.usher.core.state.table.Timers;
+import io.usher.core.state.table.UsageTable;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -63,6 +65,7 @@ public final class State implements BrokerView {
     final Actions actions = new Actions(Limits.SETTLED_ACTIONS);
     final Security security = new Security();
     final Notifications notifications = new Notifications();
+    final UsageTable usage = new UsageTable();
     // When unattended sessions are to be logged off: follows from them, resources and settings of hosts.
     private final Timers<SessionId> logOffs = new Timers<>();
     final EndedSessions ended = new EndedSessions(Limits.ENDED_SESSIONS, Limits.UNTOLD_SESSIONS);
@@ -290,6 +293,11 @@ public final class State implements BrokerView {
     @Override
     public Optional<HostId> cursor(PoolId pool) {
         return Optional.ofNullable(cursors.get(pool));
+    }
+
+    @Override
+    public UsageHistory usage(Optional<PoolId> pool) {
+        return usage.of(pool);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
@@ -44,6 +45,7 @@ import java.util.Optional;
  * @param answers the answer window, in order of arrival
  * @param answersDroppedEarly answers dropped before their time since the site was founded
  * @param notifications rules and latest notifications
+ * @param usage how full the site has been, then each pool in order of id
  */
 public record StateImage(
         LogPosition applied,
@@ -67,7 +69,8 @@ public record StateImage(
         List<Decision> decisions,
         List<RememberedAnswer> answers,
         long answersDroppedEarly,
-        @AddedLater(level = 2) NotificationImage notifications) {
+        @AddedLater(level = 2) NotificationImage notifications,
+        @AddedLater(level = 3) List<UsageHistory> usage) {
 
     /** The state before the first command. */
     public static final StateImage EMPTY = new StateImageBuilder().build();
@@ -158,7 +161,8 @@ public record StateImage(
                 List.copyOf(state.decisions.all()),
                 state.answers.image(),
                 state.answers.droppedEarly(),
-                state.notifications.image());
+                state.notifications.image(),
+                state.usage.image());
     }
 
     /** Round robin of a pool continues after this host. */

@@ -10,6 +10,7 @@ import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
@@ -44,6 +45,7 @@ public final class StateImageBuilder {
     List<RememberedAnswer> answers = List.of();
     long answersDroppedEarly;
     NotificationImage notifications = NotificationImage.EMPTY;
+    List<UsageHistory> usage = List.of();
 
     /** An empty image. */
     public StateImageBuilder() {}
@@ -72,6 +74,7 @@ public final class StateImageBuilder {
         answers = image.answers();
         answersDroppedEarly = image.answersDroppedEarly();
         notifications = image.notifications();
+        usage = image.usage();
     }
 
     /** Replaces the sessions that have not ended. */
@@ -110,6 +113,7 @@ public final class StateImageBuilder {
                 decisions,
                 answers,
                 answersDroppedEarly,
-                notifications);
+                notifications,
+                usage);
     }
 }

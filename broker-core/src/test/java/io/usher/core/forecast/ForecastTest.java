@@ -156,7 +156,8 @@ class ForecastTest {
                 open.folder(),
                 new Filter(List.of(), FilterEffect.DENY),
                 open.routes(),
-                open.labels());
+                open.labels(),
+                Optional.empty());
         apply(new UpdateResource(DESK, Optional.empty(), closed));
 
         Foreseen foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));

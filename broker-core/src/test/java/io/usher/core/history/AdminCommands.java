@@ -48,6 +48,7 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SessionPolicy;
 import io.usher.core.model.pool.SessionTimeouts;
 import io.usher.core.model.resource.Filter;
+import io.usher.core.model.resource.Icon;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -289,7 +290,8 @@ final class AdminCommands {
                 filters.folder(40),
                 chance.percent(60) ? Filter.NONE : filters.filter(),
                 routes(),
-                new LabelChoices(chance).policy());
+                new LabelChoices(chance).policy(),
+                chance.percent(3) ? Optional.of(new Icon("mail")) : Optional.empty());
     }
 
     private List<Route> routes() {

@@ -46,6 +46,7 @@ final class ExtremeCommands {
             "cn:" + "*x".repeat(126),
             "",
             "a",
+            "mail",
             "h1:1",
             "[::1]:65535",
             "x".repeat(63),

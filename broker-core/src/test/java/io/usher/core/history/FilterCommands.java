@@ -53,7 +53,8 @@ final class FilterCommands {
                 client,
                 groups,
                 mayWait,
-                mayWait.isEmpty() && chance.percent(20));
+                mayWait.isEmpty() && chance.percent(20),
+                groups.isEmpty() && chance.percent(40));
     }
 
     Command createFolder() {

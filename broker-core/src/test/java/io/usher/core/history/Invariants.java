@@ -44,6 +44,7 @@ final class Invariants {
                 new DecisionsTellEverything(),
                 new DecisionsCanBeReplayed(),
                 new IndexesMatchARecount(),
+                new PeaksMatchARecount(),
                 new RankingsMatchASearch(),
                 new SeatCostsAreLearned(),
                 new SettledLoadsAreKept(),

@@ -21,6 +21,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -110,7 +111,7 @@ final class NaiveTables extends NaiveSecurity {
         });
     }
 
-    StateImage image(LogPosition applied, LogTime now) {
+    StateImage image(LogPosition applied, LogTime now, List<UsageHistory> usage) {
         drop(Limits.ENDED_SESSIONS, false);
         dropActions();
         drop(Limits.UNTOLD_SESSIONS, true);
@@ -139,7 +140,8 @@ final class NaiveTables extends NaiveSecurity {
                 List.copyOf(decisions.values()),
                 answers,
                 answersDroppedEarly,
-                new NotificationImage(List.copyOf(notificationRules.values()), List.copyOf(notifications.values())));
+                new NotificationImage(List.copyOf(notificationRules.values()), List.copyOf(notifications.values())),
+                usage);
     }
 
     private void drop(int most, boolean untold) {

@@ -52,7 +52,7 @@ final class QueueIsFair implements Invariant {
             assertThat(entry.turn()).as("turn of %s", entry.id()).isEqualTo(NaiveQueue.turn(t, entry));
         }
         if (t.step().command() instanceof AssignSession command && !t.isRepeated()) {
-            t.events(QueueEntryChanged.class).forEach(changed -> checkWish(t, command, changed.entry()));
+            t.events(QueueEntryChanged.class).forEach(changed -> checkWish(t, t.withGroups(command), changed.entry()));
         }
         for (QueueEntryChanged changed : t.events(QueueEntryChanged.class)) {
             assertThat(t.view().queueEntry(changed.entry().id())).contains(changed.entry());

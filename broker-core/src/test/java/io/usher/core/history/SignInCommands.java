@@ -8,7 +8,6 @@ import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
 import java.util.List;
-import java.util.Optional;
 
 /** People who sign in and out, some with the same token twice. */
 final class SignInCommands {
@@ -35,6 +34,6 @@ final class SignInCommands {
                         method,
                         "",
                         method == SignInMethod.CALLER ? List.of("cn:" + user) : List.of(),
-                        Optional.empty()));
+                        List.of()));
     }
 }

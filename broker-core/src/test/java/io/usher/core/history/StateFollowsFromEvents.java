@@ -17,7 +17,9 @@ final class StateFollowsFromEvents implements Invariant {
             tables.remember(t.step(), t.outcome().time(), t.outcome().reply());
         }
         tables.takeAudit(t.step(), t.after());
-        StateImage expected = tables.image(t.step().position(), t.outcome().time());
+        // The history of use has its own invariant.
+        StateImage expected =
+                tables.image(t.step().position(), t.outcome().time(), t.after().usage());
         if (!expected.equals(t.after())) {
             assertThat(t.after()).usingRecursiveComparison().isEqualTo(expected);
         }

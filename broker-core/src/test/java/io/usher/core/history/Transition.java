@@ -12,6 +12,7 @@ import io.usher.core.event.SessionChange;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
@@ -70,7 +71,7 @@ record Transition(Step step, StateImage before, Outcome outcome, StateImage afte
 
     /** What was asked for in this step, now or by the one who comes up in the queue; not what is told again. */
     Optional<AssignSession> asked() {
-        if (isRepeated()) {
+        if (isRepeated() || !view.featureLevel().covers(step.command().needs())) {
             return Optional.empty();
         }
         if (step.command() instanceof AdmitNext) {
@@ -78,7 +79,21 @@ record Transition(Step step, StateImage before, Outcome outcome, StateImage afte
                     .map(left -> AssignSession.of(left.entry().wish()))
                     .findFirst();
         }
-        return step.command() instanceof AssignSession command ? Optional.of(command) : Optional.empty();
+        return step.command() instanceof AssignSession command ? Optional.of(withGroups(command)) : Optional.empty();
+    }
+
+    /** The request with the groups that count. */
+    AssignSession withGroups(AssignSession command) {
+        AssignSession counting = command;
+        for (KnownGroups known : before.security().knownGroups()) {
+            if (command.useKnownGroups()
+                    && command.groups().isEmpty()
+                    && view.names().isSame(known.user(), command.user())
+                    && known.ends().isAfter(outcome.time())) {
+                counting = command.in(known.groups());
+            }
+        }
+        return counting;
     }
 
     /** The request that an assignment of this step answers: that of the one who comes up in the queue, or its own. */

@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import com.google.common.primitives.Ints;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.LogonsControlled;
@@ -12,7 +13,10 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.pool.HourlyUse;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.FieldChecks;
@@ -23,6 +27,7 @@ import io.usher.node.api.error.ApiException;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.PoolCounts;
 import io.usher.node.api.mapping.PoolMapping;
+import io.usher.node.api.mapping.Times;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.ControlPoolLogonsRequest;
@@ -33,12 +38,15 @@ import io.usher.proto.v1.DeletePoolRequest;
 import io.usher.proto.v1.DeletePoolResponse;
 import io.usher.proto.v1.GetPoolRequest;
 import io.usher.proto.v1.GetPoolResponse;
+import io.usher.proto.v1.ListPoolUsageRequest;
+import io.usher.proto.v1.ListPoolUsageResponse;
 import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.UpdatePoolRequest;
 import io.usher.proto.v1.UpdatePoolResponse;
+import io.usher.proto.v1.UsageHour;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -75,6 +83,39 @@ public final class PoolGrpc extends PoolServiceGrpc.PoolServiceImplBase {
                                     PoolMapping.toProto(found.value().orElseThrow(() -> ApiException.of(notFound(id)))))
                             .build());
         });
+    }
+
+    @Override
+    public void listPoolUsage(ListPoolUsageRequest request, StreamObserver<ListPoolUsageResponse> observer) {
+        calls.answer(observer, call -> {
+            Optional<PoolId> pool =
+                    new FieldChecks().required("pool", () -> Names.optional(request.getPool(), Names::pool));
+            return call.read(
+                            request.getConsistency(),
+                            view -> Optional.of(view.usage(pool))
+                                    .filter(history -> pool.isEmpty()
+                                            || view.pool(pool.get()).isPresent()))
+                    .thenApply(found -> {
+                        UsageHistory history =
+                                found.value().orElseThrow(() -> ApiException.of(notFound(pool.orElseThrow())));
+                        // Log time stands still in a quiet site.
+                        LogTime now = found.time().max(new LogTime(calls.clock().millis()));
+                        return ListPoolUsageResponse.newBuilder()
+                                .setHeader(call.header(found))
+                                .addAllHours(history.until(now).stream()
+                                        .map(PoolGrpc::toProto)
+                                        .toList())
+                                .build();
+                    });
+        });
+    }
+
+    private static UsageHour toProto(HourlyUse use) {
+        return UsageHour.newBuilder()
+                .setStartTime(Times.of(new LogTime(use.hour() * HourlyUse.HOUR_MILLIS)))
+                .setPeakSessions(Ints.saturatedCast(use.peak().sessions()))
+                .setSeats(Ints.saturatedCast(use.peak().seats()))
+                .build();
     }
 
     @Override

@@ -45,10 +45,15 @@ import io.usher.proto.v1.UpdateResourceResponse;
 import io.usher.proto.v1.UserResource;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Serves the gRPC service for published desktops and applications. */
 public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplBase {
+
+    /** Half of the largest answer that gateways accept. */
+    private static final int ICON_BYTES_OF_PAGE = 512 << 10;
 
     private final Calls calls;
 
@@ -85,10 +90,8 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
     public void listResources(ListResourcesRequest request, StreamObserver<ListResourcesResponse> observer) {
         calls.answer(observer, call -> {
             Page page = Page.of(request.getPageSize(), request.getPageToken(), "ListResources");
-            CompletionStage<ReadResult<Listing<io.usher.core.model.resource.Resource>>> listed = call.read(
-                    request.getConsistency(),
-                    view -> Listing.of(
-                            page, view.resources(), resource -> resource.id().value(), resource -> true));
+            CompletionStage<ReadResult<Listing<io.usher.core.model.resource.Resource>>> listed =
+                    call.read(request.getConsistency(), view -> page(view, page, resource -> true));
             return listed.thenApply(found -> ListResourcesResponse.newBuilder()
                     .setHeader(call.header(found))
                     .addAllResources(found.value().map(ResourceMapping::toProto).objects())
@@ -115,15 +118,22 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
         });
     }
 
+    private static Listing<io.usher.core.model.resource.Resource> page(
+            BrokerView view, Page page, Predicate<io.usher.core.model.resource.Resource> wanted) {
+        Function<io.usher.core.model.resource.Resource, String> key =
+                resource -> resource.id().value();
+        return Listing.of(page, view.resources(), key, wanted)
+                .within(
+                        ICON_BYTES_OF_PAGE,
+                        resource -> ResourceMapping.icon(resource).length(),
+                        key);
+    }
+
     /** The clock of this broker gives the present time, since log time stands still while there are no commands. */
     private static Listing<UserResource> visible(BrokerView view, UserFacts user, Page page, boolean showHidden) {
         FilterFacts facts = user.at(view.now().max(new LogTime(System.currentTimeMillis())), view.names());
-        Listing<io.usher.core.model.resource.Resource> listed = Listing.of(
-                page,
-                view.resources(),
-                resource -> resource.id().value(),
-                resource -> showHidden || UserResourceMapping.isVisible(view, resource, facts));
-        return listed.map(resource -> UserResourceMapping.toProto(view, resource, facts, showHidden));
+        return page(view, page, resource -> showHidden || UserResourceMapping.isVisible(view, resource, facts))
+                .map(resource -> UserResourceMapping.toProto(view, resource, facts, showHidden));
     }
 
     @Override

@@ -133,8 +133,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         SignInScope.requirePortal();
         Supplier<UserName> user = checks.check("sign_in.user", () -> Names.user(told.getUser()));
         Supplier<List<GroupName>> groups = checks.check("sign_in.groups", () -> UserFacts.groups(told.getGroupsList()));
-        return checks.result(
-                () -> new SignInClaims(user.get(), groups.get(), method, salt, List.of(), Optional.empty()));
+        return checks.result(() -> new SignInClaims(user.get(), groups.get(), method, salt, List.of(), List.of()));
     }
 
     private static SignIn required(ReadResult<Optional<SignIn>> found) {

@@ -60,6 +60,7 @@ import io.usher.node.replication.raft.Replication;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.BrokerKey;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.ReloadedTrust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -117,7 +118,7 @@ final class BrokerServices {
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
         BrokersAndSite brokers = brokers(calls, watches, others);
         serveBrokers(cluster, brokers, new LocalAgents(calls, notices));
-        Authorization door = door().withSignIns(calls, Clock.systemUTC());
+        Authorization door = door(calls);
         List<BindableService> own = List.of(
                 brokers.forClients(),
                 brokers.siteForClients(),
@@ -188,7 +189,7 @@ final class BrokerServices {
         return parts.config().security().tlsDirectory().map(TlsDirectory::new);
     }
 
-    private Authorization door() throws IOException {
+    private Authorization door(Calls calls) throws IOException {
         settings.administrators()
                 .forEach(identity -> RoleMapping.warning(identity)
                         .ifPresent(warning -> LOG.warn("security.administrators: {}", warning)));
@@ -197,13 +198,15 @@ final class BrokerServices {
                 : Optional.empty();
         CatchUpCheck catchUp = new CatchUpCheck(parts.replication());
         threads.repeat(CatchUpCheck.TICK, catchUp::tick);
-        return new Authorization(
-                parts.replication()::roles, settings.administrators(), tokens, catchUp::isDone, revoked());
-    }
-
-    private Predicate<SSLSession> revoked() throws IOException {
         Optional<Path> authorities = settings.server().tls().flatMap(ApiServerSettings.Tls::clientAuthorities);
-        return authorities.isPresent() ? ReloadedTls.trust(authorities.get())::isRevoked : session -> false;
+        Optional<ReloadedTrust> trust =
+                authorities.isPresent() ? Optional.of(ReloadedTls.trust(authorities.get())) : Optional.empty();
+        Predicate<SSLSession> showsRevoked =
+                session -> trust.isPresent() && trust.get().isRevoked(session);
+        return new Authorization(
+                        parts.replication()::roles, settings.administrators(), tokens, catchUp::isDone, showsRevoked)
+                .withSignIns(
+                        calls, certificate -> trust.isPresent() && trust.get().isRevoked(certificate));
     }
 
     private BrokerId self() {

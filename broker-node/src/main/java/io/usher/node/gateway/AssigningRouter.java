@@ -106,6 +106,7 @@ public final class AssigningRouter implements Router {
                 .setResource(settings.resource())
                 .setClientAddress(text(client))
                 .setGateway(settings.gateway())
+                .setUseKnownGroups(true)
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
     }

@@ -65,6 +65,11 @@ public final class ReloadedTrust extends X509ExtendedTrustManager {
         }
     }
 
+    /** Whether a certificate is on a list of revoked ones. */
+    public boolean isRevoked(X509Certificate certificate) {
+        return present.revocations().holdOneOf(certificate);
+    }
+
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         Present now = present;

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import io.grpc.Status.Code;
+import io.usher.core.command.CreateSignIn;
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.GroupName;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CreateFolderRequest;
@@ -19,6 +26,7 @@ import io.usher.proto.v1.ListFoldersRequest;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.UpdateFolderRequest;
 import io.usher.proto.v1.UpdateResourceRequest;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +73,26 @@ class FilterGrpcTest {
 
         assertThat(explain(assignment.getDecision()).getFiltersList())
                 .containsExactly(finding("resources/desk", "staff", FilterEffect.FILTER_EFFECT_ALLOW));
+    }
+
+    @Test
+    void aGatewayThatKnowsNoGroupsGetsThoseOfTheLatestSignInFromLevelThreeOn() {
+        update(Resource.newBuilder().addFilterRules(STAFF).setDefaultEffect(FilterEffect.FILTER_EFFECT_DENY));
+        AssignSessionRequest request = AssignSessionRequest.newBuilder()
+                .setUser("CORP\\Anna")
+                .setResource("resources/desk")
+                .setUseKnownGroups(true)
+                .build();
+        assertThat(Errors.of(() -> api.sessions().assignSession(request)).reason())
+                .isEqualTo("ACCESS_DENIED");
+
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
+        List<GroupName> staff = List.of(new GroupName("staff"));
+        api.broker.apply(new CreateSignIn(
+                "a".repeat(64),
+                new SignInClaims(new UserName("anna"), staff, SignInMethod.DIRECTORY, "", List.of(), List.of())));
+
+        assertThat(api.sessions().assignSession(request).hasAssignment()).isTrue();
     }
 
     @Test

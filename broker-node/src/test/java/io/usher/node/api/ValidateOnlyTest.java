@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -152,8 +151,7 @@ class ValidateOnlyTest {
                 Duration.ofMillis(System.currentTimeMillis() - api.broker.now().epochMillis()));
         api.broker.apply(new CreateSignIn(
                 "a".repeat(64),
-                new SignInClaims(
-                        new UserName("anna"), List.of(), SignInMethod.DIRECTORY, "", List.of(), Optional.empty())));
+                new SignInClaims(new UserName("anna"), List.of(), SignInMethod.DIRECTORY, "", List.of(), List.of())));
         change("SignOutUser", "user: 'anna'");
     }
 

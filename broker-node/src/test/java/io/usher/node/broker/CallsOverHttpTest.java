@@ -3,6 +3,7 @@ package io.usher.node.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.usher.node.wire.SignInToken;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,20 @@ class CallsOverHttpTest {
                             .findValue("endpoint")
                             .asText())
                     .isEqualTo("h1:3389");
+            aPersonWhoIsSignedInIsNotTheLocalAdministrator(broker);
         }
+    }
+
+    private static void aPersonWhoIsSignedInIsNotTheLocalAdministrator(LoneBroker broker) throws Exception {
+        String token = SignInToken.create();
+        broker.call(
+                "usher.v1.SignInService/CreateSignIn",
+                "{\"token\": \"" + token + "\", \"signIn\": {\"user\": \"ann\", \"method\": \"METHOD_DIRECTORY\"}}");
+
+        HttpResponse<String> pools =
+                broker.call("usher.v1.PoolService/ListPools", "{}", "Authorization", "Bearer " + token);
+
+        assertThat(pools.statusCode()).isEqualTo(403);
+        assertThat(pools.body()).contains("user:ann with no role");
     }
 }

@@ -104,12 +104,15 @@ public final class LoneBroker implements AutoCloseable {
     }
 
     /** What it answers to a call over HTTP. */
-    public HttpResponse<String> call(String method, String json) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + http + "/" + method))
+    public HttpResponse<String> call(String method, String json, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + http + "/" + method))
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(json))
-                .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+                .POST(BodyPublishers.ofString(json));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString());
     }
 
     /** Registers a host whose agent is silent afterwards: it is lost only long after a test. */

@@ -1,6 +1,7 @@
 package io.usher.node.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
@@ -10,7 +11,10 @@ import io.grpc.Status.Code;
 import io.grpc.stub.MetadataUtils;
 import io.usher.node.api.Errors;
 import io.usher.node.api.access.BearerToken;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.RevocationList;
 import io.usher.node.pki.SiteAuthority;
+import io.usher.node.pki.TlsDirectory;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AuditEntry;
 import io.usher.proto.v1.AuditServiceGrpc;
@@ -37,15 +41,21 @@ import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SignOutUserRequest;
 import io.usher.proto.v1.WatchHostsRequest;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sign-ins at a real broker with certificates, as a portal and its people use them. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class SignInTest {
@@ -178,6 +188,23 @@ class SignInTest {
                         .setId("gina")
                         .build());
         assertThat(Errors.of(() -> whoIs(as(token))).code()).isEqualTo(Code.UNAUTHENTICATED);
+    }
+
+    /** The last one, since the clients of this test cannot read a file of authorities with a list in it. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aListOfRevokedCertificatesEndsTheSignInOfItsHolder() throws Exception {
+        grant("cn:hugo", Role.ROLE_AUDITOR);
+        TlsDirectory hugo = broker.certified("hugo", SiteAuthority.USERS);
+        String token = signInAsCaller(broker.connect(hugo.path()));
+
+        RevocationList list = RevocationList.of(broker.own().path(), "ca");
+        list.add(PemFiles.readCertificates(hugo.clientCertificate()), Instant.now());
+        list.appendTo(broker.own().authority());
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() ->
+                        assertThat(Errors.of(() -> whoIs(as(token))).code()).isEqualTo(Code.UNAUTHENTICATED));
     }
 
     private Channel holder(String name, Role role) throws Exception {

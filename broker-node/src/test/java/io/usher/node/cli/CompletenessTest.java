@@ -97,6 +97,7 @@ class CompletenessTest {
             "queue list --pool p",
             "queue watch q-1-0",
             "queue cancel q-1-0 --yes",
+            "pool usage",
             "pool drain p",
             "pool enable p",
             "pool disable p",

@@ -84,6 +84,7 @@ class AssigningRouterTest {
             assertThat(request.getResource()).isEqualTo("resources/office");
             assertThat(request.getClientAddress()).isEqualTo("127.0.0.1");
             assertThat(request.getGateway()).isEqualTo("edge");
+            assertThat(request.getUseKnownGroups()).isTrue();
         });
     }
 

@@ -33,11 +33,21 @@ public final class AssignmentDecider {
     }
 
     /** From the third feature level on every refusal is recorded, so that support can see the data of the client. */
-    public Ruling assign(AssignSession command) {
+    public Ruling assign(AssignSession asked) {
+        AssignSession command = asked.useKnownGroups() && asked.groups().isEmpty() ? withKnownGroups(asked) : asked;
         Ruling ruling = decide(command);
         return ruling.reply() instanceof Refusal refusal && view.featureLevel().covers(FeatureLevel.THIRD)
                 ? new Ruling(refusal, List.of(new DecisionRecorded(explained(command, refusal, ruling.events()))))
                 : ruling;
+    }
+
+    /** Several records are of one user after the site has dropped its domains. */
+    private AssignSession withKnownGroups(AssignSession command) {
+        return view.security().knownGroups().of(command.user()).stream()
+                .reduce((earlier, later) -> later)
+                .filter(known -> !known.isOver(context.now()))
+                .map(known -> command.in(known.groups()))
+                .orElse(command);
     }
 
     private Decision explained(AssignSession command, Refusal refusal, List<Event> events) {

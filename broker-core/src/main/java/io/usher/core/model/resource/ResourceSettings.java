@@ -1,7 +1,9 @@
 package io.usher.core.model.resource;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param filter who may use it
  * @param routes public routes to its hosts, in order of preference; empty for those of the host or its pool
  * @param labels which hosts may serve it, and which are preferred
+ * @param icon its picture; empty for that of its kind
  */
 public record ResourceSettings(
         String displayName,
@@ -31,7 +34,8 @@ public record ResourceSettings(
         Optional<FolderId> folder,
         Filter filter,
         List<Route> routes,
-        LabelPolicy labels) {
+        LabelPolicy labels,
+        @AddedLater(level = 3) Optional<Icon> icon) {
 
     /** Most pools of one resource. */
     public static final int MAX_POOLS = 16;
@@ -69,7 +73,8 @@ public record ResourceSettings(
                 folder,
                 filter,
                 routes,
-                LabelPolicy.NONE);
+                LabelPolicy.NONE,
+                Optional.empty());
     }
 
     /** Settings of a resource without a limit, at the top and for every user. */
@@ -89,5 +94,10 @@ public record ResourceSettings(
                 Optional.empty(),
                 Filter.NONE,
                 List.of());
+    }
+
+    /** The least feature level of a site with these settings. */
+    public FeatureLevel needs() {
+        return icon.isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

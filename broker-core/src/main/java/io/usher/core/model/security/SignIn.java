@@ -17,6 +17,6 @@ public record SignIn(LogPosition id, String tokenSha256, SignInClaims claims, Lo
 
     @Override
     public long bytes() {
-        return UserRecord.bytesOf(claims.callerNames().isEmpty() ? claims.groups() : claims.callerNames());
+        return UserRecord.bytesOf(claims.groups(), claims.callerNames(), claims.certificates());
     }
 }

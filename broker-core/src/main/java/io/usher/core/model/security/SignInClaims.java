@@ -1,8 +1,6 @@
 package io.usher.core.model.security;
 
-import io.usher.core.model.LogTime;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -11,7 +9,7 @@ import java.util.regex.Pattern;
  * @param groups within the bounds of a request for a session
  * @param salt chosen by the portal, in hexadecimal; may be empty
  * @param callerNames for {@link SignInMethod#CALLER}: the caller's authenticated names, each with its kind in front
- * @param certificateIssued when the caller's certificate was issued, so that its revocation ends the sign-in
+ * @param certificates the chain that the caller showed, each in DER and base64, so that a revocation ends the sign-in
  */
 public record SignInClaims(
         UserName user,
@@ -19,13 +17,14 @@ public record SignInClaims(
         SignInMethod method,
         String salt,
         List<String> callerNames,
-        Optional<LogTime> certificateIssued) {
+        List<String> certificates) {
 
     private static final Pattern SALT = Pattern.compile("([0-9a-f]{32})?");
 
     public SignInClaims {
         groups = List.copyOf(groups);
         callerNames = List.copyOf(callerNames);
+        certificates = List.copyOf(certificates);
         if (!SALT.matcher(salt).matches()) {
             throw new IllegalArgumentException("a salt must have 16 bytes or none");
         }

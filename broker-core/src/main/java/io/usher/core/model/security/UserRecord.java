@@ -2,10 +2,11 @@ package io.usher.core.model.security;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import java.util.Arrays;
 import java.util.List;
 
 /** A fact about a user that the site keeps for a while. */
-public interface UserRecord {
+public sealed interface UserRecord permits SignIn, KnownGroups {
 
     /** Position of the command that recorded it. */
     LogPosition id();
@@ -23,9 +24,10 @@ public interface UserRecord {
     }
 
     /** The estimate for a record with these names, its place in the indexes included. */
-    static long bytesOf(List<?> names) {
+    static long bytesOf(List<?>... names) {
         return 500
-                + names.stream()
+                + Arrays.stream(names)
+                        .flatMap(List::stream)
                         .mapToLong(name -> 64 + name.toString().length())
                         .sum();
     }

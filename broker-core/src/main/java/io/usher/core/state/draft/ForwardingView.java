@@ -13,6 +13,7 @@ import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Decision;
@@ -142,6 +143,11 @@ abstract class ForwardingView implements BrokerView {
     @Override
     public List<QueueEntry> dueQueueEntries(LogTime time, int limit) {
         return before.dueQueueEntries(time, limit);
+    }
+
+    @Override
+    public UsageHistory usage(Optional<PoolId> pool) {
+        return before.usage(pool);
     }
 
     @Override

@@ -131,7 +131,7 @@ public final class AccessTable {
     }
 
     private static void catalogue() {
-        rows(PoolServiceGrpc.SERVICE_NAME, READERS, "GetPool", "ListPools");
+        rows(PoolServiceGrpc.SERVICE_NAME, READERS, "GetPool", "ListPools", "ListPoolUsage");
         rows(PoolServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreatePool", "UpdatePool", "DeletePool");
         rows(PoolServiceGrpc.SERVICE_NAME, OPERATORS, "ControlPoolLogons");
         rows(FolderServiceGrpc.SERVICE_NAME, READERS, "GetFolder", "ListFolders");

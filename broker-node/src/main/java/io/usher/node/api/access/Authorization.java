@@ -30,7 +30,6 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,9 +104,10 @@ public final class Authorization implements ServerInterceptor {
         this.signIns = signIns;
     }
 
-    /** Returns an authorization that also accepts the tokens of sign-ins, which end by the clock. */
-    public Authorization withSignIns(Calls calls, Clock clock) {
-        return new Authorization(roles, tokens, hasCaughtUp, isRevoked, Optional.of(new SignInLookup(calls, clock)));
+    /** Returns an authorization that also accepts the tokens of sign-ins. */
+    public Authorization withSignIns(Calls calls, Predicate<X509Certificate> isOnRevocationList) {
+        return new Authorization(
+                roles, tokens, hasCaughtUp, isRevoked, Optional.of(new SignInLookup(calls, isOnRevocationList)));
     }
 
     /** Returns the sign-ins of an authorization that accepts them. */

@@ -23,7 +23,10 @@ public final class ClientScope {
     public static AssignSessionRequest of(AssignSessionRequest request, NameForm names) {
         Caller caller = Caller.current();
         if (caller.asksForAnybody()) {
-            return request;
+            // A site that compares names to the letter is below level 3: it knows no groups, nor its log the field.
+            return names.toTheLetter() && request.getUseKnownGroups()
+                    ? request.toBuilder().clearUseKnownGroups().build()
+                    : request;
         }
         check(caller, request.getUser(), request.getGroupsList(), AccessTable.FOR_ANYBODY, names);
         return request.toBuilder()
@@ -31,6 +34,7 @@ public final class ClientScope {
                 .addAllGroups(caller.identity().groups())
                 .clearClientAddress()
                 .clearGateway()
+                .clearUseKnownGroups()
                 .build();
     }
 

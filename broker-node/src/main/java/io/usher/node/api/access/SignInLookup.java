@@ -3,15 +3,17 @@ package io.usher.node.api.access;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
+import io.usher.node.pki.Authority;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
-import java.time.Clock;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the sign-in of a token in the replicated state. Thread-safe. */
@@ -28,12 +31,11 @@ public final class SignInLookup {
     private static final Duration CONFIRMATION = Duration.ofMillis(500);
 
     private final Calls calls;
-    private final Clock clock;
+    private final Predicate<X509Certificate> isOnRevocationList;
 
-    /** @param clock ends sign-ins, since log time stands still in a quiet site */
-    SignInLookup(Calls calls, Clock clock) {
+    SignInLookup(Calls calls, Predicate<X509Certificate> isOnRevocationList) {
+        this.isOnRevocationList = isOnRevocationList;
         this.calls = calls;
-        this.clock = clock;
     }
 
     /**
@@ -70,14 +72,23 @@ public final class SignInLookup {
         };
     }
 
+    /** Also by the clock, since log time stands still in a quiet site. */
     private Optional<SignIn> live(BrokerView view, String tokenSha256) {
         return view.security()
                 .signIn(tokenSha256)
-                .filter(signIn -> !signIn.isOver(view.now()) && !signIn.isOver(new LogTime(clock.millis())))
-                .filter(signIn -> signIn.claims()
-                        .certificateIssued()
-                        .filter(issued -> view.roles().isRevoked(signIn.claims().callerNames(), issued))
-                        .isEmpty());
+                .filter(signIn -> !signIn.isOver(view.now())
+                        && !signIn.isOver(new LogTime(calls.clock().millis())))
+                .filter(signIn -> !isRevoked(signIn.claims(), view.roles()));
+    }
+
+    private boolean isRevoked(SignInClaims claims, RoleTable table) {
+        List<X509Certificate> chain =
+                claims.certificates().stream().map(ShownCertificate::decode).toList();
+        return !chain.isEmpty()
+                && (chain.stream().anyMatch(isOnRevocationList)
+                        || table.isRevoked(
+                                claims.callerNames(),
+                                new LogTime(Authority.issuedAt(chain.get(0)).toEpochMilli())));
     }
 
     /** Returns the identity of the person: that of the caller who signed in, or names of the kinds user and group. */

@@ -1,12 +1,10 @@
 package io.usher.node.api.access;
 
-import io.usher.core.model.LogTime;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.call.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.UserFacts;
-import io.usher.node.pki.Authority;
 
 /** Checks who may sign whom in: a portal any person, and staff themselves. */
 public final class SignInScope {
@@ -45,7 +43,6 @@ public final class SignInScope {
                 SignInMethod.CALLER,
                 salt,
                 identity.names(),
-                ShownCertificate.current()
-                        .map(shown -> new LogTime(Authority.issuedAt(shown).toEpochMilli())));
+                ShownCertificate.encodedChain());
     }
 }

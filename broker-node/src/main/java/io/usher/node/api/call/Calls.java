@@ -10,6 +10,7 @@ import io.usher.node.api.server.ApiSettings;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -23,9 +24,16 @@ public final class Calls {
     private final ReplicatedBroker broker;
     private final Headers headers;
     private final ApiSettings settings;
+    private final InstantSource clock;
 
     /** What all services share. */
     public Calls(ReplicatedBroker broker, Headers headers, ApiSettings settings) {
+        this(broker, headers, settings, InstantSource.system());
+    }
+
+    /** The same with another clock. */
+    public Calls(ReplicatedBroker broker, Headers headers, ApiSettings settings, InstantSource clock) {
+        this.clock = clock;
         this.broker = broker;
         this.headers = headers;
         this.settings = settings;
@@ -78,6 +86,11 @@ public final class Calls {
     /** Returns which names mean the same user or group, as far as this broker knows. */
     public NameForm names() {
         return broker.names();
+    }
+
+    /** Returns the clock of this broker, for reads that depend on the time. */
+    public InstantSource clock() {
+        return clock;
     }
 
     public Headers headers() {

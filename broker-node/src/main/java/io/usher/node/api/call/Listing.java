@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * One page of a list.
@@ -37,6 +38,18 @@ public record Listing<T>(List<T> objects, Optional<String> last) {
         }
         List<T> objects = oneMore.subList(0, page.size());
         return new Listing<>(objects, Optional.of(key.apply(objects.get(objects.size() - 1))));
+    }
+
+    /** Ends the page early, after the object with which the sum of sizes exceeds a bound. */
+    public Listing<T> within(int bound, ToIntFunction<T> size, Function<T, String> key) {
+        int sum = 0;
+        for (int i = 0; i < objects.size() - 1; i++) {
+            sum += size.applyAsInt(objects.get(i));
+            if (sum > bound) {
+                return new Listing<>(objects.subList(0, i + 1), Optional.of(key.apply(objects.get(i))));
+            }
+        }
+        return this;
     }
 
     /** Returns the token for the next page; an empty text at the end. */

@@ -5,6 +5,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FolderId;
+import io.usher.core.model.resource.Icon;
 import io.usher.core.model.resource.LabelPolicy;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
@@ -70,6 +71,8 @@ public final class ResourceMapping {
                 FilterMapping.filter(checks, "resource", resource.getFilterRulesList(), resource.getDefaultEffect());
         Supplier<List<Route>> routes = RouteMapping.routes(checks, "resource.routes", resource.getRoutesList());
         Supplier<LabelPolicy> labels = LabelMapping.policy(checks, resource);
+        Supplier<Optional<Icon>> icon =
+                checks.check("resource.icon", () -> Names.optional(resource.getIcon(), Icon::new));
         return () -> new ResourceSettings(
                 displayName.get(),
                 state.get(),
@@ -80,7 +83,13 @@ public final class ResourceMapping {
                 folder.get(),
                 filter.get(),
                 routes.get(),
-                labels.get());
+                labels.get(),
+                icon.get());
+    }
+
+    /** Returns the icon; empty for none. */
+    public static String icon(Resource resource) {
+        return resource.settings().icon().map(Icon::value).orElse("");
     }
 
     /** Returns the state; the default is enabled. */
@@ -152,6 +161,7 @@ public final class ResourceMapping {
                 .addAllRequiredLabels(LabelMapping.toProto(settings.labels().requiredLabels()))
                 .addAllPreferredLabels(LabelMapping.toProto(settings.labels().preferredLabels()))
                 .setPreferClientZone(settings.labels().preferClientZone())
+                .setIcon(icon(resource))
                 .setEtag(PoolMapping.etag(resource.changed()))
                 .build();
     }

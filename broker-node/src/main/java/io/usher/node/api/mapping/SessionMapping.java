@@ -67,7 +67,8 @@ public final class SessionMapping {
                 facts.get().client(),
                 facts.get().groups(),
                 wait.get(),
-                request.getPrelaunch()));
+                request.getPrelaunch(),
+                request.getUseKnownGroups()));
     }
 
     /** Reads a filter by state; empty for all. */

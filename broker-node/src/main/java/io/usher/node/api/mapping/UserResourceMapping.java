@@ -35,6 +35,7 @@ public final class UserResourceMapping {
                 .setKind(ResourceMapping.toProto(resource.kind()))
                 .setDisplayName(resource.settings().displayName())
                 .setCommandLine(resource.settings().commandLine())
+                .setIcon(ResourceMapping.icon(resource))
                 .addAllFolderPath(path(view, resource.settings().folder()))
                 .setState(ResourceMapping.toProto(access.state()))
                 .setMaintenanceMessage(access.maintenanceMessage())

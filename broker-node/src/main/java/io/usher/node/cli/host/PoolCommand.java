@@ -51,6 +51,7 @@ import picocli.CommandLine.Parameters;
             PoolCommand.Create.class,
             PoolCommand.Get.class,
             PoolCommand.ListAll.class,
+            PoolUsageCommand.class,
             PoolCommand.Update.class,
             PoolLogons.Drain.class,
             PoolLogons.Enable.class,

@@ -86,6 +86,15 @@ public final class ResourceCommand extends CommandGroup {
         private Optional<String> commandLine = Optional.empty();
 
         @Option(
+                names = "--icon",
+                paramLabel = "NAME|FILE",
+                converter = IconConverter.class,
+                description = "Its picture at the portal: desktop, application, terminal, document, spreadsheet,"
+                        + " presentation, browser, mail, files, picture, code, database, or a PNG of at most 16 KiB"
+                        + " as a data URL or, on the command line, as a file. '' for that of its kind.")
+        private Optional<String> icon = Optional.empty();
+
+        @Option(
                 names = "--concurrent-user-limit",
                 paramLabel = "N",
                 description = "Maximum number of users with live sessions of it; 0 for no limit.")
@@ -130,6 +139,7 @@ public final class ResourceCommand extends CommandGroup {
                     .set("state", state, resource::setState)
                     .set("maintenance_message", maintenanceMessage, resource::setMaintenanceMessage)
                     .set("command_line", commandLine, resource::setCommandLine)
+                    .set("icon", icon, resource::setIcon)
                     .set("concurrent_user_limit", concurrentUserLimit, resource::setConcurrentUserLimit)
                     .set("over_concurrent_user_limit", overConcurrentUserLimit, resource::setOverConcurrentUserLimit)
                     .set("folder", top ? Optional.of("") : folder, resource::setFolder);

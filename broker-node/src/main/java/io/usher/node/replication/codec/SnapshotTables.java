@@ -16,6 +16,7 @@ import io.usher.core.model.notification.NotificationRule;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
@@ -84,6 +85,7 @@ final class SnapshotTables {
                     "revoked_holders",
                     RevokedHolder.class,
                     image -> image.security().revoked()),
+            new Table<>("usage", UsageHistory.class, StateImage::usage),
             new Table<>("sign_ins", SignIn.class, image -> image.security().signIns()),
             new Table<>(
                     "known_groups", KnownGroups.class, image -> image.security().knownGroups()));
@@ -174,6 +176,7 @@ final class SnapshotTables {
                 rows("decisions"),
                 rows("answers"),
                 header.getAnswersDroppedEarly(),
-                new NotificationImage(rows("notification_rules"), rows("notifications")));
+                new NotificationImage(rows("notification_rules"), rows("notifications")),
+                rows("usage"));
     }
 }

@@ -201,7 +201,8 @@ final class ModelSamples {
                     new LabelPolicy(
                             List.of(new Label("disk", "ssd")),
                             List.of(new Label("zone", "west"), new Label("zone", "east")),
-                            true)),
+                            true),
+                    Optional.empty()),
             at(12, 3));
 
     static final Folder FOLDER = new Folder(
@@ -389,6 +390,7 @@ final class ModelSamples {
                 List.of(new RememberedAnswer(
                         new RequestId("request-1"), 0xFEDC_BA98_7654_3210L, new LogTime(7), new Answer.Done())),
                 9,
-                new NotificationImage(List.of(NotificationSamples.RULE), List.of(NotificationSamples.NOTIFICATION)));
+                new NotificationImage(List.of(NotificationSamples.RULE), List.of(NotificationSamples.NOTIFICATION)),
+                Samples.USAGE);
     }
 }

@@ -82,7 +82,9 @@ import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.pool.HourlyUse;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.Authorship;
@@ -119,6 +121,9 @@ final class Samples {
     private static final SessionAction REBOOT = new SessionAction(ActionKind.REBOOT, ModelSamples.at(951, 1));
 
     static final List<RevokedHolder> REVOKED = List.of(new RevokedHolder("cn:h1", "ou:agents", new LogTime(5)));
+    static final List<UsageHistory> USAGE = List.of(new UsageHistory(
+            Optional.of(new PoolId("desks")),
+            List.of(new HourlyUse(472_222, new HourlyUse.Occupancy(9, 20), new HourlyUse.Occupancy(3, 10)))));
     static final JoinToken JOIN_TOKEN = new JoinToken(
             ModelSamples.at(960, 1),
             new JoinTokenSettings(

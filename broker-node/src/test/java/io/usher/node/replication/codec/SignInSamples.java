@@ -11,7 +11,6 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import java.util.List;
-import java.util.Optional;
 
 /** Sign-ins and their commands, with no field at its default. */
 final class SignInSamples {
@@ -27,7 +26,7 @@ final class SignInSamples {
                     SignInMethod.CALLER,
                     "5a".repeat(16),
                     List.of("cn:ada", "ou:staff"),
-                    Optional.of(new LogTime(1_000))),
+                    List.of("MIIB")),
             new LogTime(43_201_234));
 
     static final KnownGroups KNOWN =

@@ -1,0 +1,73 @@
+package io.usher.core.model.resource;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * The picture of a resource.
+ *
+ * @param value the name of a picture that portals have, or a PNG as a data URL
+ */
+public record Icon(String value) {
+
+    /** Largest PNG in bytes: every broker keeps all of them in memory, and a page shows many. */
+    public static final int MAX_BYTES = 16 << 10;
+
+    private static final List<String> BUILT_IN = List.of(
+            "desktop",
+            "application",
+            "terminal",
+            "document",
+            "spreadsheet",
+            "presentation",
+            "browser",
+            "mail",
+            "files",
+            "picture",
+            "code",
+            "database");
+
+    private static final String DATA_URL = "data:image/png;base64,";
+    private static final byte[] SIGNATURE = HexFormat.of().parseHex("89504e470d0a1a0a");
+
+    public Icon {
+        if (value.startsWith(DATA_URL)) {
+            requirePng(decoded(value));
+        } else if (!BUILT_IN.contains(value)) {
+            throw new IllegalArgumentException("must be one of " + String.join(", ", BUILT_IN) + ", or " + DATA_URL
+                    + " and a PNG, found another text");
+        }
+    }
+
+    /** A text as people can read it: a PNG by its size, anything else unchanged. */
+    public static String readable(String text) {
+        return text.startsWith(DATA_URL) && text.length() > DATA_URL.length()
+                ? "(PNG of " + (text.replace("=", "").length() - DATA_URL.length()) * 3 / 4 + " bytes)"
+                : text;
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+
+    private static byte[] decoded(String url) {
+        try {
+            return Base64.getDecoder().decode(url.substring(DATA_URL.length()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("must have base64 after " + DATA_URL + " found other characters", e);
+        }
+    }
+
+    private static void requirePng(byte[] picture) {
+        if (picture.length > MAX_BYTES) {
+            throw new IllegalArgumentException("must have at most " + MAX_BYTES + " bytes, found " + picture.length
+                    + "; 96 by 96 pixels are enough");
+        }
+        if (!Arrays.equals(SIGNATURE, Arrays.copyOf(picture, SIGNATURE.length))) {
+            throw new IllegalArgumentException("must be a PNG, found another kind of data");
+        }
+    }
+}
