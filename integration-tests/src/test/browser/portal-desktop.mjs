@@ -65,8 +65,8 @@ async function comeBack(page, shell) {
     await assertSameDesktop(page, shell);
   });
   await step("gateway and primary are killed; the other gateway has her sign-in and her desktop", async () => {
-    const primary = usher("cluster", "status").primary.replace("brokers/", "");
-    [site.gateways[0].pid, site.brokerPids[primary]].forEach((pid) => process.kill(pid, "SIGKILL"));
+    const { primary } = usher("cluster", "status").brokers[0];
+    [site.gateways[0].pid, site.brokerPids[primary.replace("brokers/", "")]].forEach((pid) => process.kill(pid, "SIGKILL"));
     await page.getByText("The connection is interrupted").waitFor();
     await assertSameDesktop(page, shell);
     assert.equal(sessionsOf("alice").length, 1);

@@ -41,6 +41,9 @@ public final class BrokerCalls {
     /** With less time left, an attempt would only leave its outcome unknown. */
     private static final Duration LEAST_ATTEMPT = Duration.ofMillis(250);
 
+    /** The reason of a check of a password whose verdict is unknown. */
+    public static final String CHECK_TOO_SLOW = "password_check_too_slow";
+
     private static final String REASON_PREFIX = "ERROR_REASON_";
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -204,7 +207,8 @@ public final class BrokerCalls {
     public static boolean isTransient(Throwable cause) {
         Status.Code code = Status.fromThrowable(cause).getCode();
         return code == Status.Code.UNAVAILABLE
-                || code == Status.Code.DEADLINE_EXCEEDED
+                // A password that is checked again would count twice against its account.
+                || (code == Status.Code.DEADLINE_EXCEEDED && !reason(cause).equals(CHECK_TOO_SLOW))
                 || reason(cause).equals("overloaded");
     }
 

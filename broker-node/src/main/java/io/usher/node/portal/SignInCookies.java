@@ -91,8 +91,8 @@ final class SignInCookies {
     }
 
     private static Visitor keep(Exchange exchange, Visitor visitor) {
-        String sealed = visitor.seal()
-                .close(Seal.Purpose.SECRETS, visitor.secrets().json());
+        String sealed =
+                visitor.seal().close(Seal.Purpose.SECRETS, visitor.secrets().json());
         exchange.setCookie(NAME, visitor.token() + "." + sealed);
         LOG.info(
                 "signed in client={} user='{}' by={}",

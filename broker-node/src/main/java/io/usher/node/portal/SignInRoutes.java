@@ -1,6 +1,7 @@
 package io.usher.node.portal;
 
 import com.google.common.base.Ticker;
+import io.usher.node.gateway.BrokerCalls;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -55,7 +56,12 @@ final class SignInRoutes {
         AttemptLimits.Attempt attempt = attempts.begin(user, exchange.client());
         return passwords
                 .check(exchange, user, password)
-                .onFailure(cause -> attempt.giveBack())
+                .onFailure(cause -> {
+                    // PAM is slow to refuse, so a check that ran out of time tells as much as a refusal.
+                    if (!BrokerCalls.reason(cause).equals(BrokerCalls.CHECK_TOO_SLOW)) {
+                        attempt.giveBack();
+                    }
+                })
                 .compose(person -> {
                     metrics.passwordChecked(person.isPresent());
                     if (person.isEmpty()) {

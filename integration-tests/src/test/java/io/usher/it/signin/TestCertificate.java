@@ -21,9 +21,9 @@ import javax.net.ssl.SSLContext;
  * @param folder a new one, for the files of this server
  * @param context presents the certificate
  */
-record TestCertificate(Path folder, SSLContext context) {
+public record TestCertificate(Path folder, SSLContext context) {
 
-    static TestCertificate of(String host, Path parent) throws IOException, GeneralSecurityException {
+    public static TestCertificate of(String host, Path parent) throws IOException, GeneralSecurityException {
         Path folder = Files.createTempDirectory(parent, "server");
         Duration day = Duration.ofDays(1);
         Authority authority = Authority.create("Authority of " + host, Instant.now(), day);
@@ -37,6 +37,11 @@ record TestCertificate(Path folder, SSLContext context) {
                 null,
                 null);
         return new TestCertificate(folder, context);
+    }
+
+    /** The lines that give it to a portal. */
+    public String yaml() {
+        return "certificate: " + folder.resolve("server.crt") + "\nkey: " + folder.resolve("server.key") + "\n";
     }
 
     Path authority() {

@@ -13,7 +13,7 @@ const FINAL = ["taken_over", "ending", "ended"];
 // Reasons of an end after which the desktop is probably still there.
 const PASSING = ["changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout"];
 // Reasons for which a Remote Desktop program gets further than the browser.
-const FOR_A_PROGRAM = ["host_needs_client", "logon_not_prepared"];
+const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons"];
 
 // So long a host may take to report that a desktop has gone.
 const REPORTED = 4_000;

@@ -1,0 +1,124 @@
+package io.usher.it.desktops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.it.SiteExtension;
+import io.usher.it.browser.BrowserScript;
+import io.usher.it.browser.PortalScript;
+import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.ServerProcess;
+import io.usher.it.cluster.TestCluster;
+import io.usher.it.desktops.DesktopPortals.RunningPortal;
+import io.usher.it.signin.TestCertificate;
+import io.usher.it.signin.TestDirectory;
+import io.usher.it.signin.TestProvider;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Real desktops of xrdp in a real Chromium, through two gateways. The story is {@code portal-desktop.mjs}. */
+@Tag("desktops")
+class PortalIT {
+    private static final Logger LOG = LoggerFactory.getLogger(PortalIT.class);
+
+    private static final LabUser ALICE = LabUser.of("alice", 1);
+    private static final LabUser BOB = LabUser.of("bob", 2);
+    private static final LabUser CAROL = LabUser.of("carol", 3);
+    /** No host knows it, so that only a one-time password lets bob in. */
+    private static final String PROVIDER_PASSWORD = "known to the provider alone";
+
+    @RegisterExtension
+    private final SiteExtension test = new SiteExtension();
+
+    private TestCluster cluster;
+    private DesktopHost host;
+    private DesktopPortals portals;
+    private TestProvider provider;
+
+    @BeforeEach
+    void startSite() {
+        BrowserScript.assumeTools();
+        cluster = test.start(DesktopStory.patientCluster());
+        DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), List.of(ALICE, BOB, CAROL)));
+        DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
+        portals = test.keep(new DesktopPortals(site, test.folder()));
+        cluster.awaitPrimary();
+        site.publish();
+        host = lab.addHost("h1");
+        site.startAgent(host);
+        site.awaitHost(host);
+        portals.reach(host);
+        site.furnishPortal(ALICE);
+    }
+
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
+        String signIn = waysToSignIn();
+        String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
+        List<RunningPortal> gateways = List.of(portals.start("g1", tls, signIn), portals.start("g2", tls, signIn));
+
+        LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", cluster, facts(gateways)));
+
+        assertThat(provider.signOuts()).isEqualTo(1);
+        assertThat(filesWith(ALICE.password(), test.folder(), host.log(""))).isEmpty();
+        assertThat(filesWith(CAROL.password(), test.folder(), host.log(""))).isEmpty();
+    }
+
+    private String waysToSignIn() throws Exception {
+        TestDirectory directory = test.keep(TestDirectory.start("127.0.0.1", test.folder()));
+        directory.user("carol", CAROL.password()).group("accounting", "carol").group("staff", "accounting");
+        provider = test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
+        return "sign-in:\n  host-accounts: true\n" + directory.yaml() + provider.yaml();
+    }
+
+    private Map<String, ?> facts(List<RunningPortal> gateways) {
+        return Map.of(
+                "gateways",
+                gateways.stream()
+                        .map(one -> Map.of("port", one.port(), "pid", one.process().pid()))
+                        .toList(),
+                "brokerPids",
+                cluster.brokers().stream()
+                        .collect(Collectors.toMap(
+                                ServerProcess::id, broker -> broker.pid().orElseThrow())),
+                "homes",
+                List.of(host.log("").resolveSibling("home").toString()),
+                "passwords",
+                Map.of("alice", ALICE.password(), "carol", CAROL.password()),
+                "providerPassword",
+                PROVIDER_PASSWORD);
+    }
+
+    /** Looks through the logs and stores of brokers, gateways and the host. */
+    private static List<Path> filesWith(String secret, Path site, Path host) throws IOException {
+        try (Stream<Path> ofSite = Files.walk(site);
+                Stream<Path> ofHost = Files.walk(host)) {
+            return Stream.concat(ofSite, ofHost)
+                    .filter(file -> Files.isRegularFile(file) && !file.endsWith("site.json"))
+                    .filter(file -> read(file).contains(secret))
+                    .toList();
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new AssertionError("cannot read " + file, e);
+        }
+    }
+}
