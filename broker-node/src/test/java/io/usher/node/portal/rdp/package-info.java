@@ -1,0 +1,4 @@
+@NullMarked
+package io.usher.node.portal.rdp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,146 @@
+// The pages of the portal, without a desktop: PortalPagesIT.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { withBrowser } from "./browser.mjs";
+import { picture, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
+
+const portal = `http://127.0.0.1:${site.port}/`;
+const HOSTILE = "<img src=x onerror=alert(1)>";
+
+const SETTINGS = `
+pools: {desks: {}, empty: {}}
+folders:
+  office: {display-name: Büro}
+  finance: {display-name: Finance, parent: office, rule: ['staff: allow; group=staff'], default-rule: deny}
+resources:
+  desktop: {display-name: Office desktop, pools: [desks]}
+  lab: {display-name: Laboratory, pools: [empty]}
+  shell: {display-name: Terminal, pools: [desks], command-line: xterm, icon: terminal}
+  writer: {display-name: Writer, pools: [desks], command-line: lowriter, icon: document, folder: office}
+  slides: {display-name: Slides, pools: [desks], command-line: loimpress, icon: presentation, folder: office}
+  mail: {display-name: Mail, pools: [desks], command-line: thunderbird, icon: mail, folder: office}
+  ledger: {display-name: Ledger, pools: [desks], command-line: ledger, icon: spreadsheet, folder: finance}
+  payroll: {display-name: Payroll, pools: [desks], command-line: payroll, icon: database, folder: finance,
+    state: maintenance, maintenance-message: Back on Monday}
+  secret: {display-name: Secret, pools: [desks], default-rule: deny}
+roles: {operator: ['group:helpdesk']}
+`;
+
+function publish() {
+  const file = `${process.argv[2]}.yaml`;
+  writeFileSync(file, SETTINGS);
+  usher("apply", "-f", file);
+}
+
+async function inThreeWidths(page, name) {
+  for (const [width, height, colorScheme] of [[360, 720, "light"], [768, 720, "dark"], [1280, 720, "light"]]) {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme });
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits ${width}`);
+    await picture(page, `${name}-${width}`);
+  }
+}
+
+const tileNames = (page) => page.locator(".tile .name").allTextContents();
+
+async function tiles(page) {
+  await step("a wrong password is told, and the right one shows what her groups may use", async () => {
+    await signIn(page, "carol", "wrong");
+    await page.getByRole("alert").getByText("The user name or the password is wrong.").waitFor();
+    await inThreeWidths(page, "portal-sign-in");
+    await signIn(page, "CORP\\carol", site.password);
+    await page.getByRole("link", { name: "Ledger" }).waitFor();
+    assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(),
+      ["Desktops and applications", "Büro", "Büro › Finance"]);
+    assert.ok(!(await tileNames(page)).includes("Secret"));
+    await page.getByText("Back on Monday").waitFor();
+    assert.equal(await page.getByRole("link", { name: "Payroll" }).count(), 0);
+    await inThreeWidths(page, "portal-tiles");
+  });
+  await step("names are text, and the search minds neither case nor accents", async () => {
+    usher("resource", "update", "mail", `--display-name=${HOSTILE}`);
+    await page.reload();
+    await page.getByRole("link", { name: HOSTILE }).waitFor();
+    await page.getByRole("searchbox").fill("BURO led");
+    assert.deepEqual(await tileNames(page), ["Ledger"]);
+    await page.getByRole("searchbox").fill("");
+  });
+}
+
+async function seats(page) {
+  await step("the file for a Remote Desktop program has a ticket", async () => {
+    await until("the host is up", () => usher("host", "list").hosts.some(({ state }) => state === "STATE_UP"));
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: /Download an .rdp file for .Office desktop/ }).click();
+    assert.match(readFileSync(await (await download).path(), "utf8"), /username:s:carol\r\nloadbalanceinfo:s:\S{40}/);
+  });
+  await step("she sees her place in the queue move, and gives it up by leaving", async () => {
+    const dave = spawn(site.usher, ["assign", "--user=dave", "--wait=2m", "lab", `--server=${site.brokers}`]);
+    const queueEntry = await until("dave waits", () => usher("queue", "list").queueEntries[0]);
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await page.getByText(/You are number .2. in the queue/).waitFor();
+    await inThreeWidths(page, "portal-queue");
+    usher("queue", "cancel", queueEntry.name.replace("queueEntries/", ""));
+    await once(dave, "exit");
+    await page.getByText(/You are number .1. in the queue/).waitFor();
+    await page.locator("#curtain").getByRole("link", { name: "Back to your workspace" }).click();
+    await until("nobody waits", () => usher("queue", "list").queueEntries.length === 0, 20_000);
+  });
+}
+
+// The other page is on the same host, so that the browser sends the cookie.
+async function forgery(page) {
+  const elsewhere = createServer((request, response) => response.setHeader("content-type", "text/html")
+    .end(`<iframe src="${portal}"></iframe>`)).listen(0, "127.0.0.1");
+  await once(elsewhere, "listening");
+  const other = await page.context().newPage();
+  try {
+    await other.goto(`http://127.0.0.1:${elsewhere.address().port}/`);
+    assert.ok(!other.frames()[1].url().startsWith(portal), "the portal is in no frame");
+    await other.evaluate((url) => fetch(url, { method: "POST", mode: "no-cors", credentials: "include", body: "{}" })
+      .catch(() => "the browser keeps the answer from the page"), `${portal}api/sign-out`);
+    await page.goto(portal);
+    await page.getByRole("link", { name: "Ledger" }).waitFor();
+  } finally {
+    elsewhere.close();
+  }
+}
+
+const consoleCall = (page, method, request = {}) => page.evaluate(async ([name, body]) => (await fetch(
+  `/console/usher.v1.${name}`, { method: "POST", headers: { "content-type": "application/json" }, body })).json(),
+[method, JSON.stringify(request)]);
+
+async function staff(browser, carol) {
+  await step("the console acts as the person, and not as the gateway", async () => {
+    assert.equal(await carol.getByRole("link", { name: "Console" }).count(), 0);
+    assert.equal((await consoleCall(carol, "PoolService/ListPools")).code, "permission_denied");
+    const bob = await visit(browser, `${portal}console/`, { locale: "de-DE" });
+    await bob.getByRole("link", { name: "Mit Ihrer Organisation anmelden" }).click();
+    await bob.locator("#username").fill("bob");
+    await bob.locator("#password").fill(site.password);
+    await bob.locator("#sign-in").click();
+    await bob.getByText("desks").first().waitFor();
+    assert.equal((await consoleCall(bob, "RoleService/GetCaller")).caller.identity, "user:bob");
+    assert.equal((await consoleCall(bob, "PoolService/DeletePool", { name: "pools/empty" })).code, "permission_denied");
+    assert.deepEqual(bob.faults, []);
+  });
+  await step("the link of 'usher console' signs the administrator in, and leaves the address", async () => {
+    const page = await visit(browser, usher("console", `--url=${portal}`).link);
+    await page.waitForURL(`${portal}console/`);
+    assert.ok((await consoleCall(page, "RoleService/GetCaller")).caller.roles.includes("ROLE_ADMIN"));
+  });
+}
+
+publish();
+await until("the portal is healthy", () => fetch(`${portal}healthz`).then(({ ok }) => ok, () => false));
+await withBrowser(async (browser) => {
+  const page = await visit(browser, portal);
+  await tiles(page);
+  await seats(page);
+  await step("another page can neither frame the portal nor sign her out", () => forgery(page));
+  await staff(browser, page);
+  assert.deepEqual(page.faults, []);
+});
