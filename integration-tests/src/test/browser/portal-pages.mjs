@@ -14,7 +14,7 @@ const SETTINGS = `
 pools: {desks: {}, empty: {}}
 folders:
   office: {display-name: Büro}
-  finance: {display-name: Finance, parent: office, rule: ['staff: allow; group=staff'], default-rule: deny}
+  finance: {display-name: Finance, parent: office, rules: ['staff: allow; group=staff'], default-rule: deny}
 resources:
   desktop: {display-name: Office desktop, pools: [desks]}
   lab: {display-name: Laboratory, pools: [empty]}

@@ -5,6 +5,7 @@ import io.usher.node.gateway.BrokerCalls;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +21,8 @@ final class HealthRoute implements Handler<RoutingContext> {
     /** Anybody may ask, so one answer of the brokers serves all for this long. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
+    private static final Duration BETWEEN_CONTACTS = Duration.ofSeconds(61);
+
     private final Supplier<CompletionStage<?>> read;
 
     HealthRoute(BrokerCalls brokers) {
@@ -27,6 +30,15 @@ final class HealthRoute implements Handler<RoutingContext> {
                 ListSessionsRequest.newBuilder().setUser("health-check").build();
         this.read = Suppliers.memoizeWithExpiration(
                 () -> brokers.within(LIMIT).call(SessionServiceGrpc.getListSessionsMethod(), request), FRESH);
+    }
+
+    /**
+     * Asks now and every minute. So the first person finds a connection, and a gateway that nobody uses learns of new
+     * brokers before those of its configuration fail.
+     */
+    void keepInTouch(Vertx vertx) {
+        var unused = read.get();
+        vertx.setPeriodic(BETWEEN_CONTACTS.toMillis(), tick -> read.get());
     }
 
     @Override

@@ -126,7 +126,9 @@ public final class Portal implements AutoCloseable {
         router.get("/api/desktop")
                 .handler(new DesktopRoute(brokers, cookies, new HostConnector(vertx), replies, metrics));
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
-        router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(new HealthRoute(brokers));
+        HealthRoute health = new HealthRoute(brokers);
+        health.keepInTouch(vertx);
+        router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(health);
         router.getWithRegex("/console").handler(context -> context.redirect("/console/"));
         router.get("/console/*").handler(new StaticFiles("/console/", "/io/usher/node/http/console/"));
         router.get().handler(new StaticFiles("/", "/io/usher/node/portal/pages/"));

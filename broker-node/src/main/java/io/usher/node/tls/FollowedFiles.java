@@ -47,6 +47,8 @@ final class FollowedFiles<M> {
     private final List<Path> files;
     private final Taking<M> taking;
     private List<byte[]> seen = List.of();
+    /** Why the last look failed; a file that stays away is told of once. */
+    private String told = "";
 
     private FollowedFiles(M user, List<Path> files, Taking<M> taking) {
         this.user = new WeakReference<>(user);
@@ -83,8 +85,12 @@ final class FollowedFiles<M> {
                 taking.take(present, found);
                 LOG.info("using the new contents of {}", files);
             }
+            told = "";
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            LOG.warn("cannot use the new contents of {}: {}; the previous ones stay in use", files, e.toString());
+            if (!e.toString().equals(told)) {
+                told = e.toString();
+                LOG.warn("cannot use the new contents of {}: {}; the previous ones stay in use", files, told);
+            }
         }
         lookSoon();
     }

@@ -21,7 +21,7 @@ export async function setUpToolbar({ client, focusScreen }, onChange) {
     chooseKeyboardLayout(keyboard.value);
     changeSoon();
   });
-  addEventListener("resize", changeSoon);
+  new ResizeObserver(changeSoon).observe(byId("stage"));
   setUpFullScreen(focusScreen);
   setUpClipboard(client, focusScreen);
   // The desktop takes every key, the tabulator too.

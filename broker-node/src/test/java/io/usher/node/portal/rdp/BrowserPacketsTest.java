@@ -21,7 +21,7 @@ class BrowserPacketsTest {
     private static final LogonData LOGON = new LogonData("jürgen", "pass\uD83D\uDD11word", "lowriter", 0x407);
     private static final int ROUNDS = 5_000;
 
-    private final long seed = Long.getLong("usher.seed", new Random().nextLong());
+    private final long seed = Long.getLong("usher.test.seed", new Random().nextLong());
     private final Random random = new Random(seed);
 
     @Test
@@ -98,7 +98,7 @@ class BrowserPacketsTest {
             } catch (RelayException e) {
                 refused++;
             } catch (RuntimeException e) {
-                throw new AssertionError("-Dusher.seed=" + seed + ", round " + round, e);
+                throw new AssertionError("-Dusher.test.seed=" + seed + ", round " + round, e);
             }
         }
         assertThat(refused).as("both outcomes occur, seed %d", seed).isStrictlyBetween(0, ROUNDS);
