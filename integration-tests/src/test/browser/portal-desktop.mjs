@@ -135,6 +135,7 @@ try {
       await otherWays(browser);
       assert.deepEqual(page.faults, []);
     } catch (error) {
+      console.log(page.faults);
       const pages = browser.contexts().flatMap((context) => context.pages());
       await Promise.all(pages.map((each, number) => picture(each, `failure-${number}`)));
       throw error;

@@ -29,8 +29,16 @@ showProgress(text("connecting"));
 const screen = await import("./screen.js");
 await setUpToolbar(screen, () => onChange());
 for (;;) {
-  await tellEnd(await work().catch((error) => error instanceof Refusal ? error.code : Promise.reject(error)));
+  await tellEnd(await work().catch(reasonOf));
   showProgress(text("connecting"));
+}
+
+function reasonOf(error) {
+  if (error instanceof Refusal) {
+    return error.code;
+  }
+  reportError(error);
+  return "page_failed";
 }
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
@@ -110,7 +118,7 @@ async function tellEnd(reason) {
     await new Promise(() => {});
   } else if (FOR_A_PROGRAM.includes(reason)) {
     await offer(text("notConnected"), problem(reason), text("download"));
-    await downloadRdpFile(resource).then(() => tellEnd(reason), (refusal) => tellEnd(refusal.code));
+    await downloadRdpFile(resource).then(() => tellEnd(reason), (error) => tellEnd(reasonOf(error)));
   } else {
     const isOver = [...FINAL, "disconnected"].includes(reason);
     await offer(text(isOver ? "over" : "notConnected"), problem(reason), text(isOver ? "openAgain" : "tryAgain"));

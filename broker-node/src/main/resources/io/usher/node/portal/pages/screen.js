@@ -12,6 +12,9 @@ const CLIPBOARD_SET_UP = 300;
 const SMALLEST = { width: 640, height: 480 };
 const LARGEST_SIDE = 8_192;
 
+// The connection that is on the screen, if any.
+let shown;
+
 export const client = await createClient();
 
 async function createClient() {
@@ -57,16 +60,24 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   // A goodbye that came just before the end of the socket is still being read.
   const ending = socketEnd.then(async (reason) => await pause(300) ?? reason);
   const reason = await Promise.race([rdpEnd, ending, interruption]);
-  client.shutdown();
+  if (shown === config) {
+    shown = undefined;
+    client.shutdown();
+  }
   return reason;
 }
 
 async function run(config, onConnected, socketEnd) {
   try {
     const session = await client.connect(config);
+    shown = config;
     client.setVisibility(true);
     onConnected();
-    await session.run();
+    await session.run().finally(() => {
+      shown = shown === config ? undefined : shown;
+      // The client hides the screen at the end of each connection, also of one that a later one has replaced.
+      client.setVisibility(true);
+    });
     return "host_ended";
   } catch (error) {
     console.warn("RDP:", error.backtrace?.() ?? error);
