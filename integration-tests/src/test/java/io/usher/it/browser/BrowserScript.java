@@ -21,7 +21,7 @@ public final class BrowserScript {
     private static final Path FOLDER =
             Path.of(System.getProperty("usher.source"), "integration-tests", "src", "test", "browser");
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private BrowserScript() {}
 

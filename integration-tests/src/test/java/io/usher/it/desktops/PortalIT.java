@@ -16,7 +16,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -48,16 +52,15 @@ class PortalIT {
     private DesktopPortals portals;
     private TestProvider provider;
 
-    @BeforeEach
-    void startSite() {
+    private void startSite(List<LabUser> users) {
         BrowserScript.assumeTools();
         cluster = test.start(DesktopStory.patientCluster());
-        DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), List.of(ALICE, BOB, CAROL)));
+        DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), users));
         DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
         portals = test.keep(new DesktopPortals(site, test.folder()));
         cluster.awaitPrimary();
         site.publish();
-        host = lab.addHost("h1");
+        host = lab.addHost("h1", files -> files.set("sesman.ini", "MaxSessions", "53"));
         site.startAgent(host);
         site.awaitHost(host);
         portals.reach(host);
@@ -67,6 +70,7 @@ class PortalIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
+        startSite(List.of(ALICE, BOB, CAROL));
         String signIn = waysToSignIn();
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
         List<RunningPortal> gateways = List.of(portals.start("g1", tls, signIn), portals.start("g2", tls, signIn));
@@ -76,6 +80,29 @@ class PortalIT {
         assertThat(provider.signOuts()).isEqualTo(1);
         assertThat(filesWith(ALICE.password(), test.folder(), host.log(""))).isEmpty();
         assertThat(filesWith(CAROL.password(), test.folder(), host.log(""))).isEmpty();
+    }
+
+    /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
+    @Test
+    @EnabledIfSystemProperty(named = "usher.desktops", matches = ".+")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void manyDesktopsWorkInTabsAndThroughTheRdpPort() throws Exception {
+        List<Integer> counts = Stream.of(System.getProperty("usher.desktops").split(",", -1))
+                .map(Integer::valueOf)
+                .toList();
+        List<LabUser> users = IntStream.rangeClosed(1, Collections.max(counts))
+                .mapToObj(number -> LabUser.of("user" + number, number))
+                .toList();
+        startSite(users);
+        String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
+        Map<String, Object> facts = new TreeMap<>(facts(List.of(portals.start("g1", tls, ""), portals.start("g2", tls, ""))));
+        facts.put("counts", counts);
+        facts.put("users", users);
+
+        Path table = Path.of("target", "portal-figures.txt");
+        Files.writeString(table, PortalScript.run(test.folder(), "portal-figures.mjs", cluster, facts));
+
+        assertThat(table).content().contains("RDP port");
     }
 
     private String waysToSignIn() throws Exception {

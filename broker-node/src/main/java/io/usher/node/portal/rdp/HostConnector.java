@@ -20,6 +20,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /** Connects to session hosts: through the door with a ticket, then TLS, with the certificate that the agent named. */
 public final class HostConnector {
     private static final int CONNECT_MILLIS = 5_000;
+    /** A host that has not acknowledged a key for so long is gone; the kernel alone would try for 15 minutes. */
+    private static final int UNACKNOWLEDGED_MILLIS = 60_000;
     /** A door waits for its own decision and for xrdp, and admits clients in turn. */
     private static final int ANSWER_SECONDS = 25;
 
@@ -44,6 +46,7 @@ public final class HostConnector {
         // compared with the agent's word after the handshake, before a byte is sent.
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(CONNECT_MILLIS)
+.setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
                 .setTrustAll(true)
                 .setHostnameVerificationAlgorithm(""));
     }

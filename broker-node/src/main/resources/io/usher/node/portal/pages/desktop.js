@@ -16,7 +16,9 @@ const PASSING = ["changed", "unreachable", "unavailable", "host_closed", "host_u
 const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons"];
 
 // So long a host may take to report that a desktop has gone.
-const REPORTED = 4_000;
+const REPORTED = 3_000;
+// So long a logon is left alone before the desktop takes a size that the window got meanwhile.
+const LOGON = 4_000;
 // Hosts that fail so often in a row are not tried again without the user.
 const HOST_ATTEMPTS = 8;
 
@@ -46,33 +48,33 @@ async function work() {
   let seat = await obtainSeat(resource, showName);
   for (let failures = 0; ;) {
     const { reason, wasShown } = await connect(seat);
+    if (reason === "host_closed" && wasShown) {
+      return whyTheHostClosed(seat);
+    }
     failures = wasShown ? 0 : failures + Number(reason !== "unreachable");
-    const isPassing = PASSING.includes(reason) && failures < HOST_ATTEMPTS;
-    if (!isPassing && reason !== "host_ended") {
+    if (!PASSING.includes(reason) || failures === HOST_ATTEMPTS) {
       return reason;
     }
-    const state = await stateAfter(seat, reason);
+    if (reason === "changed") {
+      showProgress(text("adjusting"));
+    } else {
+      showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
+    }
+    await pause(wasShown ? 0 : 1_000 * Math.max(1, failures));
+    const state = await settledState(seat);
     if (FINAL.includes(state)) {
       return state;
     }
-    if (!isPassing) {
-      return state === "not_started" ? state : "disconnected";
-    }
-    await pause(wasShown ? 0 : 1_000 * Math.max(1, failures));
     seat = await seatAfter(seat, state);
   }
 }
 
-function stateAfter(seat, reason) {
-  if (reason === "host_ended") {
-    showProgress(text("closing"));
-  } else if (reason === "changed") {
-    showProgress(text("adjusting"));
-  } else {
-    showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
-  }
-  const isByHost = reason === "host_ended" || reason === "host_closed";
-  return settledState(seat, ["connected", "disconnected"], isByHost ? REPORTED : 0);
+// A log-off, another device and an administrator all look the same to the client; the brokers hear of it soon after.
+async function whyTheHostClosed(seat) {
+  showProgress(text("closing"));
+  await settledState(seat, ["connected"], 3 * REPORTED);
+  const state = await settledState(seat, ["disconnected"], REPORTED);
+  return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
 }
 
 // Where users may have several sessions, the brokers give the old one back only once they know that it is free.
@@ -96,8 +98,7 @@ async function connect({ launch }) {
     wasShown = true;
     lift();
     screen.focusScreen();
-    // The window may have changed while it was connecting. The logon comes first.
-    setTimeout(onChange, REPORTED);
+    setTimeout(onChange, LOGON);
   };
   return { reason: await screen.showDesktop({ ...used, launch, onConnected, interruption }), wasShown };
 }

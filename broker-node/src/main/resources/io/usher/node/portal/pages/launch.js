@@ -42,7 +42,7 @@ export async function obtainSeat(resource, onName) {
 }
 
 // The state of a launch, as soon as it is none of those that are passing, or when the time is up.
-export async function settledState({ launch }, passing, milliseconds) {
+export async function settledState({ launch }, passing = [], milliseconds = 0) {
   let end;
   for (;;) {
     const { state } = await insist("launch-state", { launch });

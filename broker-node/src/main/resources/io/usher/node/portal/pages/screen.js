@@ -45,8 +45,8 @@ export function wantedSize() {
 }
 
 /*
- * Shows a desktop until its connection ends, or until "interruption" resolves, and resolves with the reason. That is
- * "host_ended" if the host said goodbye. The gateway puts in name and password, and chooses the host.
+ * Shows a desktop until its connection ends, or until "interruption" resolves, and resolves with the reason. The
+ * gateway puts in name and password, and chooses the host.
  */
 export async function showDesktop({ launch, keyboard, size, onConnected, interruption }) {
   const address = new URL(`api/desktop?keyboard=${keyboard}`, location.href.replace(/^http/, "ws"));
@@ -56,10 +56,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     .withExtension(enableCredssp(false)).withExtension(outboundMessageSizeLimit(32_768))
     .build();
   const socketEnd = endOfNextSocket();
-  const rdpEnd = run(config, onConnected, socketEnd);
-  // A goodbye that came just before the end of the socket is still being read.
-  const ending = socketEnd.then(async (reason) => await pause(300) ?? reason);
-  const reason = await Promise.race([rdpEnd, ending, interruption]);
+  const reason = await Promise.race([socketEnd, run(config, onConnected), interruption]);
   if (shown === config) {
     shown = undefined;
     client.shutdown();
@@ -67,7 +64,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   return reason;
 }
 
-async function run(config, onConnected, socketEnd) {
+async function run(config, onConnected) {
   try {
     const session = await client.connect(config);
     shown = config;
@@ -78,9 +75,11 @@ async function run(config, onConnected, socketEnd) {
       // The client hides the screen at the end of each connection, also of one that a later one has replaced.
       client.setVisibility(true);
     });
-    return "host_ended";
+    return "host_closed";
   } catch (error) {
     console.warn("RDP:", error.backtrace?.() ?? error);
-    return Promise.race([socketEnd, pause(1_000).then(() => "protocol")]);
+    // If the socket has ended, its reason comes first.
+    await pause(1_000);
+    return "protocol";
   }
 }
