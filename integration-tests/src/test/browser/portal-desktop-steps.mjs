@@ -21,22 +21,17 @@ export function desktopSize(page) {
   return page.locator("canvas").evaluate(({ width, height }) => `${width}x${height}`);
 }
 
-// Has the terminal write a file into the user's home, and returns its text.
-export async function resultOf(page, user, type) {
+// Types a command into the terminal, and returns what it printed, by way of a file in the user's home.
+export async function run(page, user, command) {
   const files = site.homes.map((home) => join(home, user, "1"));
   files.forEach((file) => rmSync(file, { force: true }));
   await page.mouse.click(300, 260);
-  await type();
+  await type(page, `${command} > 1\n`);
   const read = () => files.filter(existsSync).map((file) => readFileSync(file, "utf8")).join("");
   return (await until("the terminal has written its answer", () => read().endsWith("\n") && read())).trim();
 }
 
-// Types a command with the keys of a keyboard of the United States, and returns what it printed.
-export function run(page, user, command) {
-  return resultOf(page, user, () => type(page, `${command} > 1\n`));
-}
-
-// Browsers send the places of keys, so Shift has to be pressed as by a hand.
+// Browsers send the places of keys, here those of a US keyboard, so Shift has to be pressed as by a hand.
 export async function type(page, line) {
   for (const letter of line) {
     await page.keyboard.press(/[A-Z~!@#$%^&*()_+{}|:"<>?]/.test(letter) ? `Shift+${letter}` : letter);

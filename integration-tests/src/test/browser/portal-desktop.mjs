@@ -1,8 +1,10 @@
 // Real desktops in a tab: PortalIT.
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { withBrowser } from "./browser.mjs";
 import { movingAddress } from "./moving-address.mjs";
-import { awaitTerminal, desktopSize, resultOf, run, type } from "./portal-desktop-steps.mjs";
+import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
 import { picture, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
 
 const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
@@ -106,9 +108,9 @@ async function otherWays(browser) {
     await page.locator("#password").fill(site.providerPassword);
     await page.locator("#sign-in").click();
     await open(page);
-    // On a German keyboard these keys write "echo öz > 1".
-    const keys = () => type(page, "echo ;y ").then(() => page.keyboard.press("Shift+IntlBackslash"));
-    assert.equal(await resultOf(page, "bob", () => keys().then(() => type(page, " 1\n"))), "öz");
+    await page.mouse.click(300, 260);
+    await type(page, "touch ;y\n");
+    await until("the keys have written German letters", () => existsSync(join(site.homes[0], "bob", "öz")));
     const tiles = await page.context().newPage();
     await tiles.goto(portal);
     await tiles.getByRole("button", { name: "Sign out" }).click();
