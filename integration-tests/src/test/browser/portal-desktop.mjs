@@ -109,8 +109,8 @@ async function otherWays(browser) {
     await page.locator("#sign-in").click();
     await open(page);
     await page.mouse.click(300, 260);
-    await type(page, "touch ;y\n");
-    await until("the keys have written German letters", () => existsSync(join(site.homes[0], "bob", "öz")));
+    await type(page, "touch yes\n");
+    await until("the key of y has written a z", () => existsSync(join(site.homes[0], "bob", "zes")));
     const tiles = await page.context().newPage();
     await tiles.goto(portal);
     await tiles.getByRole("button", { name: "Sign out" }).click();

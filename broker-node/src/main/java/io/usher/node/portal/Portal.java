@@ -75,7 +75,7 @@ public final class Portal implements AutoCloseable {
         int threads = Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors());
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(threads)
-.setPreferNativeTransport(true)
+                .setPreferNativeTransport(true)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
         Portal portal = new Portal(vertx, socket, directory);
         PasswordChecks passwords =

@@ -58,7 +58,8 @@ class DesktopSocketTest {
         Tab tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
-            byte[] first = host.getInputStream().readNBytes(BrowserBytes.sequence().length());
+            byte[] first =
+                    host.getInputStream().readNBytes(BrowserBytes.sequence().length());
             assertThat(first).containsSequence(("alice\0" + FakeSite.PASSWORD).getBytes(StandardCharsets.UTF_16LE));
 
             portal.site.signIns.clear();

@@ -1,8 +1,6 @@
 package io.usher.node.portal;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Grpc;
-import io.grpc.InsecureServerCredentials;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -62,19 +60,25 @@ final class FakeSite implements AutoCloseable {
     }
 
     private void serveSignIns() {
-        serve(LogonServiceGrpc.getCheckPasswordMethod(), request -> CheckPasswordResponse.newBuilder()
-                .setAccepted(request.getPassword().equals(PASSWORD))
-                .setAccount(request.getUser())
-                .addGroups("staff")
-                .build());
+        serve(
+                LogonServiceGrpc.getCheckPasswordMethod(),
+                request -> CheckPasswordResponse.newBuilder()
+                        .setAccepted(request.getPassword().equals(PASSWORD))
+                        .setAccount(request.getUser())
+                        .addGroups("staff")
+                        .build());
         serve(SignInServiceGrpc.getCreateSignInMethod(), request -> {
             signIns.put(request.getToken(), request.getSignIn());
-            return CreateSignInResponse.newBuilder().setSignIn(request.getSignIn()).build();
+            return CreateSignInResponse.newBuilder()
+                    .setSignIn(request.getSignIn())
+                    .build();
         });
-        serve(SignInServiceGrpc.getGetSignInMethod(), request -> GetSignInResponse.newBuilder()
-                .setSignIn(Optional.ofNullable(signIns.get(request.getToken()))
-                        .orElseThrow(Status.NOT_FOUND::asRuntimeException))
-                .build());
+        serve(
+                SignInServiceGrpc.getGetSignInMethod(),
+                request -> GetSignInResponse.newBuilder()
+                        .setSignIn(Optional.ofNullable(signIns.get(request.getToken()))
+                                .orElseThrow(Status.NOT_FOUND::asRuntimeException))
+                        .build());
         serve(SignInServiceGrpc.getDeleteSignInMethod(), request -> {
             signIns.remove(request.getToken());
             return DeleteSignInResponse.getDefaultInstance();
@@ -83,9 +87,11 @@ final class FakeSite implements AutoCloseable {
 
     private void serveDesktop(String host) {
         serve(SessionServiceGrpc.getListSessionsMethod(), request -> ListSessionsResponse.getDefaultInstance());
-        serve(ResourceServiceGrpc.getListUserResourcesMethod(), request -> ListUserResourcesResponse.newBuilder()
-                .addResources(UserResource.newBuilder().setResource("resources/office"))
-                .build());
+        serve(
+                ResourceServiceGrpc.getListUserResourcesMethod(),
+                request -> ListUserResourcesResponse.newBuilder()
+                        .addResources(UserResource.newBuilder().setResource("resources/office"))
+                        .build());
         serve(SessionServiceGrpc.getAssignSessionMethod(), request -> {
             assignments.add(request);
             return AssignSessionResponse.newBuilder()
@@ -95,10 +101,12 @@ final class FakeSite implements AutoCloseable {
                             .setTicket(TICKET))
                     .build();
         });
-        serve(LogonServiceGrpc.getPrepareLogonMethod(), request -> PrepareLogonResponse.newBuilder()
-                .setAccount("alice")
-                .setCertificateSha256(ByteString.copyFrom(certificate.get()))
-                .build());
+        serve(
+                LogonServiceGrpc.getPrepareLogonMethod(),
+                request -> PrepareLogonResponse.newBuilder()
+                        .setAccount("alice")
+                        .setCertificateSha256(ByteString.copyFrom(certificate.get()))
+                        .build());
     }
 
     private <Q, R> void serve(MethodDescriptor<Q, R> method, Function<Q, R> answer) {

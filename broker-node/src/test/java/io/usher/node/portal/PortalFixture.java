@@ -1,6 +1,7 @@
 package io.usher.node.portal;
 
 import io.usher.node.config.GatewayConfiguration;
+import io.usher.node.config.option.Sources;
 import io.usher.node.host.GatewayProcess;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Credentials;
@@ -26,7 +27,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.usher.node.config.option.Sources;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -50,21 +50,29 @@ final class PortalFixture implements AutoCloseable {
     PortalFixture(Path folder) throws IOException, GeneralSecurityException {
         Authority authority = Authority.create("test", Instant.now(), Duration.ofDays(1));
         Credentials server = authority.issue(
-                new Holder("portal", List.of(), List.of("127.0.0.1")), Purpose.SERVER, Instant.now(), Duration.ofDays(1));
+                new Holder("portal", List.of(), List.of("127.0.0.1")),
+                Purpose.SERVER,
+                Instant.now(),
+                Duration.ofDays(1));
         PemFiles.write(folder, "portal", server);
-        PemFiles.writeCertificate(folder.resolve("ca.crt"), authority.credentials().certificate());
+        PemFiles.writeCertificate(
+                folder.resolve("ca.crt"), authority.credentials().certificate());
         tls.init(
                 new KeyManager[] {ReloadedTls.key(folder.resolve("portal.crt"), folder.resolve("portal.key"))},
                 new TrustManager[] {ReloadedTls.trust(folder.resolve("ca.crt"))},
                 null);
-        fingerprint = MessageDigest.getInstance("SHA-256").digest(server.certificate().getEncoded());
+        fingerprint =
+                MessageDigest.getInstance("SHA-256").digest(server.certificate().getEncoded());
         host.setSoTimeout(PATIENCE_MILLIS);
         browser = HttpClient.newBuilder().sslContext(tls).build();
-        Path file = Files.writeString(folder.resolve("gateway.yaml"), """
+        Path file =
+                Files.writeString(folder.resolve("gateway.yaml"), """
                 brokers: ['%s']
                 portal: {listen: '127.0.0.1:%d', resource: office, certificate: %s/portal.crt, key: %s/portal.key}
                 """.formatted(site.address(), port, folder, folder));
-        gateway = GatewayProcess.start(new GatewayConfiguration().load(new Sources(Optional.of(file), Map.of(), Map.of())).config());
+        gateway = GatewayProcess.start(new GatewayConfiguration()
+                .load(new Sources(Optional.of(file), Map.of(), Map.of()))
+                .config());
     }
 
     HttpRequest.Builder request(String path) {
@@ -90,12 +98,16 @@ final class PortalFixture implements AutoCloseable {
 
     /** Signs in, and returns the cookie. */
     String cookieOf(String user) throws IOException, InterruptedException {
-        String header = signIn(user, FakeSite.PASSWORD).headers().firstValue("set-cookie").orElseThrow();
+        String header = signIn(user, FakeSite.PASSWORD)
+                .headers()
+                .firstValue("set-cookie")
+                .orElseThrow();
         return header.substring(0, header.indexOf(';'));
     }
 
     String launch(String cookie) throws IOException, InterruptedException {
-        return new JsonObject(send(post("/api/launch", cookie, JsonObject.of("resource", "office"))).body())
+        return new JsonObject(send(post("/api/launch", cookie, JsonObject.of("resource", "office")))
+                        .body())
                 .getString("launch");
     }
 

@@ -81,7 +81,8 @@ class PortalTest {
     void aPersonsTokenIsNoLinkThatWouldSignAnotherBrowserIn() throws Exception {
         String token = portal.cookieOf("mallory").replaceAll(".*=|\\..*", "");
 
-        assertThat(portal.send(portal.post("/api/sign-in-link", "a=b", JsonObject.of("token", token))).body())
+        assertThat(portal.send(portal.post("/api/sign-in-link", "a=b", JsonObject.of("token", token)))
+                        .body())
                 .contains("link_ended");
     }
 
@@ -117,7 +118,8 @@ class PortalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"EnrollmentService/RenewCertificate", "LogonService/PrepareLogon", "SignInService/GetSignIn"})
+    @ValueSource(
+            strings = {"EnrollmentService/RenewCertificate", "LogonService/PrepareLogon", "SignInService/GetSignIn"})
     void theConsoleMakesNoCallThatCouldBorrowTheGatewaysIdentity(String method) throws Exception {
         assertThat(status(portal.post("/console/usher.v1." + method, portal.cookieOf("alice"), NOTHING)))
                 .isEqualTo(404);
@@ -139,7 +141,8 @@ class PortalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/../Portal.class", "/%2e%2e/Portal.class", "/console/../../logback.xml", "/texts/", "/x.js"})
+    @ValueSource(
+            strings = {"/../Portal.class", "/%2e%2e/Portal.class", "/console/../../logback.xml", "/texts/", "/x.js"})
     void nothingButThePagesIsServed(String path) throws Exception {
         assertThat(status(portal.request(path))).isEqualTo(404);
     }
@@ -161,7 +164,8 @@ class PortalTest {
         String cookie = "Cookie: mstshash=carl\r\n";
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), portal.port)) {
             int length = 11 + cookie.length() + 8;
-            client.getOutputStream().write(new byte[] {3, 0, 0, (byte) length, (byte) (length - 5), -32, 0, 0, 0, 0, 0});
+            client.getOutputStream()
+                    .write(new byte[] {3, 0, 0, (byte) length, (byte) (length - 5), -32, 0, 0, 0, 0, 0});
             client.getOutputStream().write(cookie.getBytes(StandardCharsets.US_ASCII));
             client.getOutputStream().write(new byte[] {1, 0, 8, 0, 1, 0, 0, 0});
 

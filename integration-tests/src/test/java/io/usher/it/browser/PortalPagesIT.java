@@ -35,7 +35,8 @@ class PortalPagesIT {
                 site.keep(TestProvider.start("127.0.0.1", site.folder())).user("bob", PASSWORD, "helpdesk");
         int port = FreePorts.next(1);
         String brokers = "--brokers=" + cluster.endpoints().get(0).address();
-        Path file = Files.writeString(site.folder().resolve("gateway.yaml"), "sign-in:\n" + directory.yaml() + provider.yaml());
+        Path file = Files.writeString(
+                site.folder().resolve("gateway.yaml"), "sign-in:\n" + directory.yaml() + provider.yaml());
         start("gateway", brokers, "--portal-listen=127.0.0.1:" + port, "--config=" + file);
         start(
                 "agent",

@@ -18,17 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +94,8 @@ class PortalIT {
                 .toList();
         startSite(users);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
-        Map<String, Object> facts = new TreeMap<>(facts(List.of(portals.start("g1", tls, ""), portals.start("g2", tls, ""))));
+        Map<String, Object> facts =
+                new TreeMap<>(facts(List.of(portals.start("g1", tls, ""), portals.start("g2", tls, ""))));
         facts.put("counts", counts);
         facts.put("users", users);
 
@@ -116,7 +116,8 @@ class PortalIT {
         return Map.of(
                 "gateways",
                 gateways.stream()
-                        .map(one -> Map.of("port", one.port(), "pid", one.process().pid()))
+                        .map(one ->
+                                Map.of("port", one.port(), "pid", one.process().pid()))
                         .toList(),
                 "brokerPids",
                 cluster.brokers().stream()

@@ -46,7 +46,7 @@ public final class HostConnector {
         // compared with the agent's word after the handshake, before a byte is sent.
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(CONNECT_MILLIS)
-.setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
+                .setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
                 .setTrustAll(true)
                 .setHostnameVerificationAlgorithm(""));
     }

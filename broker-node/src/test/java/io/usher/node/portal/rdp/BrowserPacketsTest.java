@@ -16,7 +16,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What the gateway reads and edits of a browser's bytes, and that no bytes make it fail otherwise than by a refusal. */
+/**
+ * What the gateway reads and edits of a browser's bytes, and that no bytes make it fail otherwise than by a refusal.
+ */
 class BrowserPacketsTest {
     private static final LogonData LOGON = new LogonData("jürgen", "pass\uD83D\uDD11word", "lowriter", 0x407);
     private static final int ROUNDS = 5_000;
@@ -89,7 +91,8 @@ class BrowserPacketsTest {
     private void assertPassedOrRefused(byte[] sound, Consumer<byte[]> parser) {
         int refused = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] damaged = Arrays.copyOf(sound, random.nextInt(4) == 0 ? random.nextInt(sound.length) + 1 : sound.length);
+            byte[] damaged =
+                    Arrays.copyOf(sound, random.nextInt(4) == 0 ? random.nextInt(sound.length) + 1 : sound.length);
             for (int left = random.nextInt(6); left >= 0; left--) {
                 damaged[random.nextInt(damaged.length)] = (byte) (random.nextBoolean() ? random.nextInt() : -1);
             }
