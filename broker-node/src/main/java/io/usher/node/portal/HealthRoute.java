@@ -10,12 +10,16 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells load balancers whether people would get desktops here: a read as the gateway has to succeed, which takes a
  * broker in reach, a primary with a majority, and the gateway's certificate and role. Thread-safe.
  */
 final class HealthRoute implements Handler<RoutingContext> {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthRoute.class);
+
     /** Longer than an election, so that no address moves because of one. */
     private static final Duration LIMIT = Duration.ofSeconds(3);
     /** Anybody may ask, so one answer of the brokers serves all for this long. */
@@ -37,8 +41,11 @@ final class HealthRoute implements Handler<RoutingContext> {
      * brokers before those of its configuration fail.
      */
     void keepInTouch(Vertx vertx) {
-        var unused = read.get();
-        vertx.setPeriodic(BETWEEN_CONTACTS.toMillis(), tick -> read.get());
+        vertx.setPeriodic(0, BETWEEN_CONTACTS.toMillis(), tick -> read.get().whenComplete((answer, cause) -> {
+            if (cause != null) {
+                LOG.warn("no broker serves the portal: {}", BrokerCalls.words(cause));
+            }
+        }));
     }
 
     @Override
