@@ -41,11 +41,14 @@ final class HealthRoute implements Handler<RoutingContext> {
      * brokers before those of its configuration fail.
      */
     void keepInTouch(Vertx vertx) {
-        vertx.setPeriodic(0, BETWEEN_CONTACTS.toMillis(), tick -> read.get().whenComplete((answer, cause) -> {
-            if (cause != null) {
-                LOG.warn("no broker serves the portal: {}", BrokerCalls.words(cause));
-            }
-        }));
+        vertx.setPeriodic(
+                0,
+                BETWEEN_CONTACTS.toMillis(),
+                tick -> read.get().whenComplete((answer, cause) -> {
+                    if (cause != null) {
+                        LOG.warn("no broker serves the portal: {}", BrokerCalls.words(cause));
+                    }
+                }));
     }
 
     @Override
