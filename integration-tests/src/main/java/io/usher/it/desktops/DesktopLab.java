@@ -106,6 +106,11 @@ public final class DesktopLab implements AutoCloseable {
         machine.run("ip", "link", "set", "eth0", "up");
     }
 
+    /** Returns the words that run the command behind them in the network of the client machine. */
+    List<String> intoClientNetwork() {
+        return client.intoItsNetwork();
+    }
+
     /** Runs a command on the client machine, and returns what it printed. */
     public String typeOnClient(String line) {
         return client.run("bash", "-c", "export HOME=" + directory.resolve("client") + " && " + line);

@@ -77,9 +77,14 @@ final class LabMachine implements AutoCloseable {
 
     /** Runs a program in its network, but with the processes of this machine in view. */
     String runInItsNetwork(String... command) {
-        List<String> all = new ArrayList<>(List.of("nsenter", "--target", Long.toString(firstProcess), "--net", "--"));
+        List<String> all = new ArrayList<>(intoItsNetwork());
         all.addAll(List.of(command));
         return LabCommand.run(all);
+    }
+
+    /** Returns the words that run the command behind them in its network. */
+    List<String> intoItsNetwork() {
+        return List.of("nsenter", "--target", Long.toString(firstProcess), "--net", "--");
     }
 
     /** Starts a program on it. */

@@ -3,7 +3,9 @@ package io.usher.it.desktops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.JsonFormat;
+import io.usher.it.browser.BrowserScript;
 import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
@@ -57,13 +59,12 @@ class FirstDesktopIT {
                             + " --cacert /var/lib/usher-gateway/portal-ca.crt " + line(created, "https://[\\d.]+/")))
                     .containsIgnoringCase("<!doctype html>");
 
-            Assignment first = assign(lab);
-            DesktopClient window = lab.connect(ALICE, first.getEndpoint(), first.getTicket(), 0);
+            OsProcess browser = openInBrowser(lab, line(created, "https://[\\d.]+/"));
             String desktop = desktopOn(h1);
             m1.close();
-            window.close();
+            assertThat(browser.awaitEnd(LIMIT)).as("the page says that it is interrupted").isZero();
             Assignment again = assign(lab);
-            assertThat(again.getSession()).isEqualTo(first.getSession());
+            assertThat(again.getRule()).isIn(Assignment.Rule.RULE_RECONNECTED, Assignment.Rule.RULE_EXISTING_SESSION);
             lab.connect(ALICE, again.getEndpoint(), again.getTicket(), 0);
             Waiting.until(
                     "alice is connected again",
@@ -72,6 +73,14 @@ class FirstDesktopIT {
             assertThat(desktopOn(h1)).isEqualTo(desktop);
             servesPortalsUntilThePackageIsRemoved(h1);
         }
+    }
+
+    private static OsProcess openInBrowser(DesktopLab lab, String portal) throws Exception {
+        BrowserScript.installPackages(Path.of("target"));
+        return OsProcess.start(
+                "browser",
+                BrowserScript.command(lab.intoClientNetwork(), "first-desktop.mjs", portal, ALICE.password()),
+                Path.of("target", "first-desktop-browser.log"));
     }
 
     private static void servesPortalsUntilThePackageIsRemoved(LabServer host) {

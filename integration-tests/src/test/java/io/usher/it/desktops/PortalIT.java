@@ -46,39 +46,38 @@ class PortalIT {
     @RegisterExtension
     private final SiteExtension test = new SiteExtension();
 
-    private TestCluster cluster;
-    private DesktopHost host;
-    private DesktopPortals portals;
-    private TestProvider provider;
+    private record Stage(TestCluster cluster, DesktopHost host, DesktopPortals portals) {}
 
-    private void startSite(List<LabUser> users) {
+    private Stage startSite(List<LabUser> users) {
         BrowserScript.assumeTools();
-        cluster = test.start(DesktopStory.patientCluster());
+        TestCluster cluster = test.start(DesktopStory.patientCluster());
         DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), users));
         DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
-        portals = test.keep(new DesktopPortals(site, test.folder()));
+        DesktopPortals portals = test.keep(new DesktopPortals(site, test.folder()));
         cluster.awaitPrimary();
         site.publish();
-        host = lab.addHost("h1", files -> files.set("sesman.ini", "MaxSessions", "53"));
+        DesktopHost host = lab.addHost("h1", files -> files.set("sesman.ini", "MaxSessions", "53"));
         site.startAgent(host);
         site.awaitHost(host);
         portals.reach(host);
         site.furnishPortal(ALICE);
+        return new Stage(cluster, host, portals);
     }
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
-        startSite(List.of(ALICE, BOB, CAROL));
-        String signIn = waysToSignIn();
+        Stage stage = startSite(List.of(ALICE, BOB, CAROL));
+        TestProvider provider = test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
+        String signIn = waysToSignIn(provider);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
-        List<RunningPortal> gateways = List.of(portals.start("g1", tls, signIn), portals.start("g2", tls, signIn));
+        List<RunningPortal> gateways = List.of(stage.portals().start("g1", tls, signIn), stage.portals().start("g2", tls, signIn));
 
-        LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", cluster, facts(gateways)));
+        LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts(stage, gateways)));
 
         assertThat(provider.signOuts()).isEqualTo(1);
-        assertThat(filesWith(ALICE.password(), test.folder(), host.log(""))).isEmpty();
-        assertThat(filesWith(CAROL.password(), test.folder(), host.log(""))).isEmpty();
+        assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log(""))).isEmpty();
+        assertThat(filesWith(CAROL.password(), test.folder(), stage.host().log(""))).isEmpty();
     }
 
     /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
@@ -92,27 +91,26 @@ class PortalIT {
         List<LabUser> users = IntStream.rangeClosed(1, Collections.max(counts))
                 .mapToObj(number -> LabUser.of("user" + number, number))
                 .toList();
-        startSite(users);
+        Stage stage = startSite(users);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
         Map<String, Object> facts =
-                new TreeMap<>(facts(List.of(portals.start("g1", tls, ""), portals.start("g2", tls, ""))));
+                new TreeMap<>(facts(stage, List.of(stage.portals().start("g1", tls, ""), stage.portals().start("g2", tls, ""))));
         facts.put("counts", counts);
         facts.put("users", users);
 
         Path table = Path.of("target", "portal-figures.txt");
-        Files.writeString(table, PortalScript.run(test.folder(), "portal-figures.mjs", cluster, facts));
+        Files.writeString(table, PortalScript.run(test.folder(), "portal-figures.mjs", stage.cluster(), facts));
 
         assertThat(table).content().contains("RDP port");
     }
 
-    private String waysToSignIn() throws Exception {
+    private String waysToSignIn(TestProvider provider) throws Exception {
         TestDirectory directory = test.keep(TestDirectory.start("127.0.0.1", test.folder()));
         directory.user("carol", CAROL.password()).group("accounting", "carol").group("staff", "accounting");
-        provider = test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
         return "sign-in:\n  host-accounts: true\n" + directory.yaml() + provider.yaml();
     }
 
-    private Map<String, ?> facts(List<RunningPortal> gateways) {
+    private Map<String, ?> facts(Stage stage, List<RunningPortal> gateways) {
         return Map.of(
                 "gateways",
                 gateways.stream()
@@ -120,11 +118,11 @@ class PortalIT {
                                 Map.of("port", one.port(), "pid", one.process().pid()))
                         .toList(),
                 "brokerPids",
-                cluster.brokers().stream()
+                stage.cluster().brokers().stream()
                         .collect(Collectors.toMap(
                                 ServerProcess::id, broker -> broker.pid().orElseThrow())),
                 "homes",
-                List.of(host.log("").resolveSibling("home").toString()),
+                List.of(stage.host().log("").resolveSibling("home").toString()),
                 "passwords",
                 Map.of("alice", ALICE.password(), "carol", CAROL.password()),
                 "providerPassword",
