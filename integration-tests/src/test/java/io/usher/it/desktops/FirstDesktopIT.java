@@ -62,7 +62,9 @@ class FirstDesktopIT {
             OsProcess browser = openInBrowser(lab, line(created, "https://[\\d.]+/"));
             String desktop = desktopOn(h1);
             m1.close();
-            assertThat(browser.awaitEnd(LIMIT)).as("the page says that it is interrupted").isZero();
+            assertThat(browser.awaitEnd(LIMIT))
+                    .as("the page says that it is interrupted")
+                    .isZero();
             Assignment again = assign(lab);
             assertThat(again.getRule()).isIn(Assignment.Rule.RULE_RECONNECTED, Assignment.Rule.RULE_EXISTING_SESSION);
             lab.connect(ALICE, again.getEndpoint(), again.getTicket(), 0);

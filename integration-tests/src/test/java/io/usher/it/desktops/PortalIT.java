@@ -68,16 +68,21 @@ class PortalIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
         Stage stage = startSite(List.of(ALICE, BOB, CAROL));
-        TestProvider provider = test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
+        TestProvider provider =
+                test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
         String signIn = waysToSignIn(provider);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
-        List<RunningPortal> gateways = List.of(stage.portals().start("g1", tls, signIn), stage.portals().start("g2", tls, signIn));
+        List<RunningPortal> gateways = List.of(
+                stage.portals().start("g1", tls, signIn), stage.portals().start("g2", tls, signIn));
 
-        LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts(stage, gateways)));
+        LOG.info(
+                "\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts(stage, gateways)));
 
         assertThat(provider.signOuts()).isEqualTo(1);
-        assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log(""))).isEmpty();
-        assertThat(filesWith(CAROL.password(), test.folder(), stage.host().log(""))).isEmpty();
+        assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log("")))
+                .isEmpty();
+        assertThat(filesWith(CAROL.password(), test.folder(), stage.host().log("")))
+                .isEmpty();
     }
 
     /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
@@ -93,8 +98,9 @@ class PortalIT {
                 .toList();
         Stage stage = startSite(users);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
-        Map<String, Object> facts =
-                new TreeMap<>(facts(stage, List.of(stage.portals().start("g1", tls, ""), stage.portals().start("g2", tls, ""))));
+        Map<String, Object> facts = new TreeMap<>(facts(
+                stage,
+                List.of(stage.portals().start("g1", tls, ""), stage.portals().start("g2", tls, ""))));
         facts.put("counts", counts);
         facts.put("users", users);
 
