@@ -5,7 +5,8 @@
 #   can_run_desktops         # status 0 if this machine could run them once the tools are there
 #   run_desktop_demo ROOT STAY    # the demo itself
 
-DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool import socat openssl ip ss ps unshare nsenter)
+DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool import socat openssl)
+DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {
