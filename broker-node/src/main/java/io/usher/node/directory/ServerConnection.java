@@ -11,6 +11,7 @@ import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
+import com.unboundid.util.ssl.SSLSocketVerifier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +59,7 @@ final class ServerConnection implements AutoCloseable {
         this.tls = tls;
         LDAPConnectionOptions options = new LDAPConnectionOptions();
         options.setUseSynchronousMode(true);
-        options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
+        options.setSSLSocketVerifier(new NameCheck());
         connection = new LDAPConnection(options);
         var unused = isLate.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(this::abort);
@@ -132,6 +135,21 @@ final class ServerConnection implements AutoCloseable {
     public void close() {
         connection.close();
         isLate.complete(false);
+    }
+
+    /** The library's check of the server's name, with a reason that {@link Directory} passes on to the log. */
+    private static final class NameCheck extends SSLSocketVerifier {
+        @Override
+        public void verifySSLSocket(String host, int port, SSLSocket secured) throws LDAPException {
+            try {
+                new HostNameSSLSocketVerifier(true).verifySSLSocket(host, port, secured);
+            } catch (LDAPException e) {
+                throw new LDAPException(
+                        e.getResultCode(),
+                        new SSLPeerUnverifiedException("it shows no trusted certificate for " + host
+                                + "; use a name that its certificate has"));
+            }
+        }
     }
 
     /** Hands the library a socket that is connected already. */
