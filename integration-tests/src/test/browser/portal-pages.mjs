@@ -44,6 +44,7 @@ async function inThreeWidths(page, name) {
   }
 }
 
+const waiting = () => usher("queue", "list").queueEntries;
 const tileNames = (page) => page.locator(".tile .name").allTextContents();
 
 async function tiles(page) {
@@ -77,17 +78,23 @@ async function seats(page) {
     await page.getByRole("button", { name: /Download an .rdp file for .Office desktop/ }).click();
     assert.match(readFileSync(await (await download).path(), "utf8"), /username:s:carol\r\nloadbalanceinfo:s:\S{40}/);
   });
-  await step("she sees her place in the queue move, and gives it up by leaving", async () => {
-    const dave = spawn(site.usher, ["assign", "--user=dave", "--wait=2m", "lab", `--server=${site.brokers}`]);
-    const queueEntry = await until("dave waits", () => usher("queue", "list").queueEntries[0]);
+  await step("she sees her place in the queue, and gives it up by leaving", async () => {
+    spawn(site.usher, ["assign", "--user=dave", "--wait=3m", "lab", `--server=${site.brokers}`], { stdio: "ignore" });
+    await until("dave waits", () => waiting().length === 1);
     await page.getByRole("link", { name: "Laboratory" }).click();
     await page.getByText(/You are number .2. in the queue/).waitFor();
     await inThreeWidths(page, "portal-queue");
-    usher("queue", "cancel", queueEntry.name.replace("queueEntries/", ""));
-    await once(dave, "exit");
-    await page.getByText(/You are number .1. in the queue/).waitFor();
     await page.locator("#curtain").getByRole("link", { name: "Back to your workspace" }).click();
-    await until("nobody waits", () => usher("queue", "list").queueEntries.length === 0, 20_000);
+    // Sooner than the site gives up a place that nobody watches.
+    await until("dave waits alone", () => waiting().length === 1, 25_000);
+  });
+  await step("she moves up and gets a seat, on a simulated host that is not for browsers", async () => {
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    await page.getByText(/You are number .2. in the queue/).waitFor();
+    usher("queue", "cancel", "--yes", waiting()[0].name.replace("queueEntries/", ""));
+    await page.getByText(/You are number .1. in the queue/).waitFor();
+    usher("resource", "update", "lab", "--pool=desks");
+    await page.getByRole("button", { name: "Download the .rdp file" }).waitFor();
   });
 }
 

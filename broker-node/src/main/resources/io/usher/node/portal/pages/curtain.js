@@ -34,6 +34,8 @@ export function offer(headline, detail, action) {
 
 export function lift() {
   byId("curtain").hidden = true;
+  // From now on there is a picture behind it.
+  byId("curtain").className = "sheer";
   byId("screen").inert = false;
   byId("headline").textContent = byId("detail").textContent = "";
 }
