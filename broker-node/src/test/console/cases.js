@@ -4,6 +4,7 @@ import * as audit from "./audit.js";
 import { explained } from "./decision.js";
 import { groupsOf } from "./publish.js";
 import { find } from "./search.js";
+import { weeks } from "./usage.js";
 import { leadership, troubles } from "./health.js";
 
 // What a browser has and the scripts use.
@@ -53,6 +54,9 @@ const newest = await audit.read();
 assert.deepEqual(ends(newest), [50, "2500-0", "2451-0"], "the newest changes, however old they are");
 changes.push({ position: "2501-0" });
 assert.deepEqual(ends(await audit.read({}, {}, newest)), [50, "2501-0", "2452-0"], "and what has come since");
+
+const hours = Array.from({ length: 400 }, (unused, hour) => hour);
+assert.deepEqual(weeks(hours).map((week) => [week[0], week.at(-1)]), [[232, 399], [64, 231], [0, 63]]);
 
 const staff = { kind: "KIND_GROUP", objects: ["staff"] };
 const ruled = (...criteria) =>

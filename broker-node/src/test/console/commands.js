@@ -29,6 +29,12 @@ const pools = [{ name: "pools/office", minOpenHosts: 1 }, { name: "pools/lab", m
 const site = { pools, folders: [{ name: "folders/writing" }], rules: [] };
 const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "", above: 90, holdTime: 300 };
 
+// One white pixel.
+const png = Buffer.from(
+  "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg==", "base64");
+const file = { name: "my logo.png", size: png.length, arrayBuffer: async () => png };
+writeFileSync(file.name, png);
+
 const FORMS = [
   [addMachine("host", pools), { pool: "lab", uses: "3" }],
   [newPool(), { id: "kiosk" }],
@@ -55,13 +61,14 @@ const FORMS = [
   [open("pools/office")],
   [restart({ name: "hosts/h2" })],
   [removeHost({ name: "hosts/l2" })],
-  [publish(site), { id: "plain", commandLine: "typed, and then the kind was changed" }],
+  [publish(site), { id: "pictured", icon: "file", file }],
+  [publish(site), { id: "plain", icon: "mail", commandLine: "typed, and then the kind was changed" }],
   [publish(site), {
     id: "sheets", kind: "KIND_APPLICATION", commandLine: AWKWARD, displayName: AWKWARD, spare: "pools/lab",
     folder: "folders/writing", groups: "staff\n cn=sales team,ou=bremen \n"
   }],
   [edit(resource("writer"), site), { state: "STATE_MAINTENANCE", maintenanceMessage: AWKWARD, groups: "authors" }],
-  [edit(resource("locked"), site), { displayName: "", folder: "", groups: "", pool: "pools/lab" }],
+  [edit(resource("locked"), site), { displayName: "", folder: "", groups: "", pool: "pools/lab", icon: "" }],
   [withdraw(resource("render"))],
   [plan(pools), { id: "once", moment: "2026-07-01T22:30", work: "restart", text: `a: ${AWKWARD}`, below: true }],
   [plan(pools), { id: "monthly", pool: "pools/lab", repeat: "6#1", time: "03:05", work: "log-off", below: true }],

@@ -37,7 +37,12 @@ async function aNewSitePublishesItsFirstDesktop(page) {
   assert.equal(await dialog(page).locator("code").textContent(),
     "usher resource create desktop --kind=desktop --display-name='Anna'\\''s <b>desk</b>' --pool=office");
   assert.deepEqual((await site.call("ResourceService/ListResources")).resources, [], "a dry run changes nothing");
+  const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 32, height: 32 } });
+  await page.getByLabel("Picture").selectOption("From a file");
+  await page.getByLabel("PNG file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });
   await confirm(page, "Publish");
+  const { resource } = await site.call("ResourceService/GetResource", { name: "resources/desktop" });
+  assert.equal(resource.icon, `data:image/png;base64,${buffer.toString("base64")}`);
   await page.getByRole("region", { name: "Pools" }).waitFor();
   await page.getByRole("heading", { name: "Welcome" }).waitFor({ state: "hidden" });
 }
@@ -128,6 +133,16 @@ async function maintenanceIsPlannedAndWatched(page) {
   await row(page, "lost").getByText("Lost hosts: above 90 for 5 min").waitFor();
 }
 
+// The site is younger than an hour, so the page gets another past.
+async function theOverviewTellsHowFullTheSiteWas(page) {
+  const hours = [3, 8, 5]
+    .map((peakSessions, hour) => ({ startTime: `2026-03-02T0${hour}:00:00Z`, peakSessions, seats: 8 }));
+  await page.route("**/ListPoolUsage", (route) => route.fulfill({ json: { hours } }));
+  await visit(page, "Overview");
+  await page.getByText(/At most 8 sessions, on Mon,? 2 Mar.+01:00: 100 % of the seats. All seats were taken in 1 hour/)
+    .waitFor();
+}
+
 async function everyPageFitsOnAPhone(page) {
   await page.setViewportSize({ width: 360, height: 640 });
   const fits = async (name) => assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), name);
@@ -187,11 +202,12 @@ async function aPortalSignsInAndOut(page) {
 await site.call("PoolService/CreatePool", { poolId: "office", pool: {} });
 await site.until("HostService/ListHosts", {}, ({ hosts }) => hosts.length === 3);
 await withBrowser(async (browser) => {
-  const page = await newPage(browser);
+  const page = await newPage(browser, { timezoneId: "UTC" });
   await page.goto(address);
   for (const story of [
     aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
-    aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, everyPageFitsOnAPhone, aPortalSignsInAndOut
+    aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, theOverviewTellsHowFullTheSiteWas,
+    everyPageFitsOnAPhone, aPortalSignsInAndOut
   ]) {
     console.log(story.name);
     await story(page).catch(async (failure) => {

@@ -64,7 +64,7 @@ class ConsoleCommandsTest {
         usher(
                 broker,
                 "resource create locked --pool=office --folder=writing --display-name=Locked --default-rule=deny"
-                        .concat(" --rule=some:allow;group=staff")
+                        .concat(" --icon=code --rule=some:allow;group=staff")
                         .split(" "));
         return broker;
     }
@@ -98,7 +98,10 @@ class ConsoleCommandsTest {
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
-        return new String(shell.getInputStream().readAllBytes(), UTF_8).split("\0");
+        // The command runs in this process, which cannot change to the folder.
+        return new String(shell.getInputStream().readAllBytes(), UTF_8)
+                .replace("=./", "=" + folder + "/")
+                .split("\0");
     }
 
     private static String json(SampleBroker broker, String command) {

@@ -13,7 +13,7 @@ const HOURS_BACK = [1, 24, 24 * 7, 24 * 60, Infinity];
 const COLUMNS = [
   { head: "Change", cell: (entry) => [what(entry), element("small", null, entry.position)] },
   { head: "Time", kind: "time", cell: ({ auditTime }) => clock(auditTime) },
-  { head: "By", cell: ({ identity }) => bdi(identity || "the brokers") },
+  { head: "By", kind: "who", cell: ({ identity }) => bdi(identity || "the brokers") },
   { head: "Details", cell: details }
 ];
 

@@ -6,6 +6,7 @@ export const CALLS = {
   "RoleService/GetCaller": [],
   "ClusterService/GetClusterStatus": [],
   "PoolService/ListPools": ["pageSize", "consistency"],
+  "PoolService/ListPoolUsage": ["pool", "consistency"],
   "HostService/GetHost": ["name", "consistency"],
   "HostService/ListHosts": [
     "pageSize", "pageToken", "consistency", "pool", "state", "idContains", "closedOnly", "order", "lowestFirst"
@@ -73,6 +74,8 @@ export const MESSAGES = {
     "openHostCount": "number", "lostHostCount": "number", "sessionCount": "number", "freeSeatCount": "number",
     "openSeatCount": "number", "waitingCount": "number"
   },
+  "ListPoolUsageResponse": {"hours": "UsageHour[]"},
+  "UsageHour": {"startTime": "time", "peakSessions": "number", "seats": "number"},
   "ListHostsResponse": {"hosts": "Host[]", "nextPageToken": "text", "totalSize": "number"},
   "Host": {
     "name": "text", "pool": "text", "logonControl": "text", "state": "text", "stateTime": "time", "load": "Load",
@@ -117,7 +120,7 @@ export const MESSAGES = {
   "Resource": {
     "name": "text", "kind": "text", "displayName": "text", "state": "text", "maintenanceMessage": "text",
     "pools": "text[]", "commandLine": "text", "etag": "text", "folder": "text", "filterRules": "FilterRule[]",
-    "defaultEffect": "text"
+    "defaultEffect": "text", "icon": "text"
   },
   "FilterRule": {"ruleId": "text", "effect": "text", "criteria": "FilterRule.Criterion[]"},
   "FilterRule.Criterion": {"kind": "text", "negated": "flag", "objects": "text[]"},

@@ -140,9 +140,9 @@ export function actions(...buttons) {
 }
 
 /*
- * A table. A column is {head, cell, kind, sort}: cell makes the content from a row; kind is "number", "level", or
- * "wide" for what a narrower place can do without, or two of them; sort is {href, direction}. The first column names
- * the row. In a narrow place the cells of a row stand below each other, each with its head.
+ * A table. A column is {head, cell, kind, sort}: cell makes the content from a row; kind has classes of figures.css,
+ * such as "wide" for what a narrower place can do without; sort is {href, direction}. The first column names the
+ * row. In a narrow place the cells of a row stand below each other, each with its head.
  */
 export function table(name, wanted, rows, keyOf) {
   const columns = wanted.filter(Boolean);

@@ -1,7 +1,7 @@
 /*
  * The fields of a form. A field is {name, label, kind, value, hint, when}, and whatever its kind needs. Kinds: text
- * (the default), lines, number, flag, choice, and the types of <input> for times. A field with "when" is there only
- * while that function of all values is true. It is needed unless it has isOptional.
+ * (the default), lines, number, flag, choice, png, and the types of <input> for times. A field with "when" is there
+ * only while that function of all values is true. It is needed unless it has isOptional.
  */
 import { element } from "./dom.js";
 
@@ -37,6 +37,7 @@ function controlOf({ kind = "text", choices, least = 0 }, value, attributes) {
     case "lines": return element("textarea", { ...attributes, rows: 3, dir: "auto" }, value);
     case "flag": return element("input", { ...attributes, type: "checkbox", checked: value });
     case "number": return element("input", { ...attributes, type: "number", min: least, value });
+    case "png": return element("input", { ...attributes, type: "file", accept: "image/png" });
     case "choice": return element("select", attributes, options(choices, value));
     default: return element("input", { ...attributes, type: kind, value, autocomplete: "off", autocapitalize: "none" });
   }
@@ -50,8 +51,8 @@ export function options(choices, chosen) {
 // Reads the values, and shows the fields that they call for.
 export function valuesOf(form, fields) {
   const control = (name) => form.querySelector(`#field-${name}`);
-  const values = Object.fromEntries(fields.map(({ name, kind }) =>
-    [name, kind === "flag" ? control(name).checked : control(name).value.trim()]));
+  const valueOf = ({ type, checked, files, value }) => type === "checkbox" ? checked : files?.[0] ?? value.trim();
+  const values = Object.fromEntries(fields.map(({ name }) => [name, valueOf(control(name))]));
   for (const { name, when } of fields.filter((field) => field.when)) {
     control(name).disabled = !when(values);
     control(name).parentElement.hidden = !when(values);

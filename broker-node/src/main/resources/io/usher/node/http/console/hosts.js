@@ -8,6 +8,7 @@ import { drain, open, removeHost } from "./drain.js";
 import { options } from "./fields.js";
 import { addMachine } from "./join.js";
 import { logonButtons, remarked } from "./pools.js";
+import { readUsage, usageCard } from "./usage.js";
 import { count, id, many, percent, span, word } from "./words.js";
 
 const PAGE = 100;
@@ -31,15 +32,15 @@ const COLUMNS = [
   { head: "Memory", order: "memory", kind: "number", cell: memory }
 ];
 
-export async function read(choice) {
+export async function read(choice, site, before) {
   const listed = await ask("HostService/ListHosts", {
     pageSize: PAGE, pageToken: choice.page, pool: choice.pool && `pools/${choice.pool}`, ...ONLY.get(choice.only),
     idContains: choice.named.trim(), order: `ORDER_${orderOf(choice).toUpperCase()}`, lowestFirst: choice.lowest !== ""
   });
-  return { listed };
+  return { listed, usage: choice.pool && await readUsage(`pools/${choice.pool}`, before?.usage) };
 }
 
-export function show({ listed }, { pools }, choice) {
+export function show({ listed, usage }, { pools }, choice) {
   const pool = pools.find(({ name }) => id(name) === choice.pool);
   const columns = COLUMNS.filter(({ head }) => head !== "Pool" || !choice.pool)
     .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
@@ -50,6 +51,7 @@ export function show({ listed }, { pools }, choice) {
       pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
       offer("Add a host", addMachine("host", pool ? [pool] : pools))),
     pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
+    usage && usageCard(usage),
     element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },
       filters(choice, pools),
       element("p", { class: "remark", role: "status" }, many(listed.totalSize, "host")),

@@ -2,7 +2,7 @@
 import { Objection, copyable } from "./dialog.js";
 import { element, remark } from "./dom.js";
 import { commandLine, option, optional } from "./shell.js";
-import { dayAndTime, id } from "./words.js";
+import { base64, dayAndTime, id } from "./words.js";
 
 // As in JoinTokenText.java.
 const VERSION = 1;
@@ -77,8 +77,4 @@ async function tokenText({ joinToken, apiAddresses, authoritySha256, site }, sec
 
 async function sha256(bytes) {
   return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-}
-
-function base64(bytes) {
-  return btoa(String.fromCharCode(...bytes));
 }

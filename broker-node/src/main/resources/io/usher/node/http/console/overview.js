@@ -1,24 +1,26 @@
-// The first page: the health of the site, its pools and its queue.
+// The first page: the health of the site, its pools, its queue, and how full it was.
 import { ask } from "./api.js";
 import { element } from "./dom.js";
 import { poolCard } from "./pools.js";
 import { queueCard } from "./queue.js";
+import { readUsage, usageCard } from "./usage.js";
 import { verdict } from "./verdict.js";
 import { readWelcome, welcome } from "./welcome.js";
 import { count } from "./words.js";
 
 export async function read(choice, site, before) {
-  const [queue, beginning] = await Promise.all([
-    ask("QueueService/ListQueueEntries", { pageSize: 100 }), readWelcome(site)
+  const [queue, beginning, usage] = await Promise.all([
+    ask("QueueService/ListQueueEntries", { pageSize: 100 }), readWelcome(site), readUsage("", before?.usage)
   ]);
-  return { queue, beginning };
+  return { queue, beginning, usage };
 }
 
-export function show({ queue, beginning }, site, choice, redraw) {
+export function show({ queue, beginning, usage }, site, choice, redraw) {
   return [
     beginning ? welcome(beginning, site) : [verdict(site), totals(site.pools)],
     site.pools.length > 0 && poolCard(site, redraw),
-    queue.queueEntries.length > 0 && queueCard(queue.queueEntries, queue.nextPageToken !== "")
+    queue.queueEntries.length > 0 && queueCard(queue.queueEntries, queue.nextPageToken !== ""),
+    !beginning && usageCard(usage)
   ];
 }
 

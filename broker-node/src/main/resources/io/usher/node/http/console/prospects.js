@@ -13,7 +13,7 @@ export async function readProspects({ sought, decisions, sessions }, trial, befo
   const refusal = decisions.find(({ groups, clientAddress }) => groups.length > 0 || clientAddress);
   const { groups = [], clientName, clientAddress, clientOs, gateway } = refusal ?? sessions[0] ?? {};
   const asker = { user: sought, groups, clientName, clientAddress, clientOs, gateway };
-  const logon = { ...asker, resource: `resources/${trial}` };
+  const logon = { ...asker, useKnownGroups: true, resource: `resources/${trial}` };
   const [listed, forecast] = await Promise.all([
     ask("ResourceService/ListUserResources", { ...asker, showHidden: true, pageSize: MOST }),
     // A forecast copies the whole state, so it is made once.

@@ -2,16 +2,22 @@
 import { Objection } from "./dialog.js";
 import { idField } from "./fields.js";
 import { option } from "./shell.js";
-import { id, plain } from "./words.js";
+import { base64, id, plain } from "./words.js";
 
 const ALLOW = "FILTER_EFFECT_ALLOW";
 const DENY = "FILTER_EFFECT_DENY";
 // The id of the one rule that the form writes.
 const RULE = "groups";
 
+const ICONS = [
+  "desktop", "application", "terminal", "document", "spreadsheet", "presentation", "browser", "mail", "files",
+  "picture", "code", "database"
+];
+const MOST_PNG_BYTES = 16 * 1024;
+
 const NEW = {
   displayName: "", commandLine: "", pools: [], folder: "", state: "STATE_ENABLED", maintenanceMessage: "",
-  filterRules: [], defaultEffect: ALLOW
+  filterRules: [], defaultEffect: ALLOW, icon: ""
 };
 
 // The options that set each field of a resource.
@@ -24,6 +30,7 @@ const OPTIONS = {
   maintenanceMessage: (text) => option("maintenance-message", text),
   filterRules: ([rule]) =>
     rule ? option("rule", `${RULE}: allow; group=${rule.criteria[0].objects.join("|")}`) : "--no-rules",
+  icon: (icon) => option("icon", icon.name ? `./${icon.name}` : icon),
   defaultEffect: (effect) => option("default-rule", plain(effect, "FILTER_EFFECT_"))
 };
 
@@ -36,7 +43,8 @@ export function publish(site) {
     fields: [
       { name: "kind", label: "Kind", kind: "choice", choices: kinds }, idField("office"), ...fields(NEW, site)
     ],
-    request: (values) => ({ resourceId: values.id, resource: { kind: values.kind, ...changed(NEW, values) } }),
+    request: async (values) =>
+      ({ resourceId: values.id, resource: { kind: values.kind, ...await withPicture(changed(NEW, values)) } }),
     command: (values) => [
       "resource", "create", values.id, option("kind", plain(values.kind, "KIND_")), ...words(changed(NEW, values))
     ]
@@ -60,8 +68,8 @@ export function edit(resource, site) {
       },
       ...fields(resource, site)
     ],
-    request: (values) => {
-      const changes = changed(resource, values);
+    request: async (values) => {
+      const changes = await withPicture(changed(resource, values));
       if (Object.keys(changes).length === 0) {
         throw new Objection("nothing differs yet", "notice");
       }
@@ -110,6 +118,14 @@ function fields(resource, { pools, folders }) {
       name: "folder", label: "Folder", kind: "choice", value: resource.folder, isOptional: true,
       choices: [["", "None"], ...choices(folders, [resource.folder])]
     },
+    {
+      name: "icon", label: "Picture", kind: "choice", value: resource.icon, isOptional: true,
+      choices: [
+        ["", "That of its kind"], ...ICONS.map((name) => [name, name]),
+        ...resource.icon.startsWith("data:") ? [[resource.icon, "Its own"]] : [], ["file", "From a file"]
+      ]
+    },
+    { name: "file", label: "PNG file, up to 16 KiB", kind: "png", when: ({ icon }) => icon === "file" },
     groupsOf(resource) && {
       name: "groups", label: "Only for these groups", kind: "lines", value: groupsOf(resource).join("\n"),
       isOptional: true, hint: "One in each line. Without any it is for everybody."
@@ -123,11 +139,24 @@ function changed(resource, values) {
     ...values,
     commandLine: (values.kind ?? resource.kind) === "KIND_APPLICATION" ? values.commandLine : "",
     pools: [...new Set([values.pool, values.spare, ...resource.pools.slice(2)].filter(Boolean))],
+    icon: values.icon === "file" ? values.file : values.icon,
     ...access(resource, values.groups)
   };
   return Object.fromEntries(Object.keys(OPTIONS)
     .filter((field) => field in wanted && JSON.stringify(wanted[field]) !== JSON.stringify(resource[field]))
     .map((field) => [field, wanted[field]]));
+}
+
+// Puts the contents of a chosen file in its place.
+async function withPicture(changes) {
+  const { icon } = changes;
+  if (!icon?.name) {
+    return changes;
+  }
+  if (icon.size > MOST_PNG_BYTES) {
+    throw new Objection(`expected a picture of at most 16 KiB, found ${Math.ceil(icon.size / 1024)}; make it smaller`);
+  }
+  return { ...changes, icon: `data:image/png;base64,${base64(new Uint8Array(await icon.arrayBuffer()))}` };
 }
 
 function access(resource, lines) {

@@ -10,7 +10,7 @@ const COLUMNS = [
   { head: "Schedule", cell: ({ name }) => id(name) },
   { head: "Pool", cell: ({ pool }) => element("a", { href: link({ pool: id(pool) }) }, id(pool)) },
   { head: "When", cell: repetition },
-  { head: "Steps", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
+  { head: "Steps", kind: "time", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
   { head: "Next", cell: progress }
 ];
 

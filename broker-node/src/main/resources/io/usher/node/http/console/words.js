@@ -202,3 +202,7 @@ export function bytes(number) {
 export function percent(share) {
   return `${Math.round(share * 100)} %`;
 }
+
+export function base64(octets) {
+  return btoa(String.fromCharCode(...octets));
+}
