@@ -169,7 +169,11 @@ public final class BrokerNode implements AutoCloseable {
 
     private static void watchThePrimary(
             Replication replication, PeerChannels channels, PrimaryDuties duties, BrokerThreads threads) {
-        DeathWatch deaths = new DeathWatch(channels, threads.probes(), peer -> replication.processEnded(peer.id()));
+        DeathProbes probes = new DeathProbes(threads.probes(), System::nanoTime);
+        DeathWatch deaths = new DeathWatch(channels, probes, peer -> {
+            probes.confirmed();
+            replication.processEnded(peer.id());
+        });
         threads.repeat(WATCH_TICK, () -> {
             duties.look(replication.primary().isPresent());
             replication.otherPrimary().ifPresent(deaths::watch);
