@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,7 +209,8 @@ public final class BrokerNode implements AutoCloseable {
                 config.api().advertise().toString(),
                 BrokerMapping.ticketKey(key.encodedPublicKey()),
                 BuildVersion.text());
-        threads.repeat(ENTRY_TICK, new SelfRegistration(replication, replication::members, self)::tick);
+        BooleanSupplier isLed = () -> replication.primary().isPresent();
+        threads.repeat(ENTRY_TICK, new SelfRegistration(replication, replication::members, isLed, self)::tick);
     }
 
     /** Ends everything in the reverse order. */

@@ -1,6 +1,7 @@
 package io.usher.node.broker;
 
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.process.AlignedTimer;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -57,7 +58,7 @@ record BrokerThreads(
     }
 
     /** Runs a task periodically until the close. */
-    void repeat(Duration pause, Runnable work) {
+    void repeat(Duration interval, Runnable work) {
         Runnable guarded = () -> {
             try {
                 work.run();
@@ -66,7 +67,7 @@ record BrokerThreads(
                 LOG.error("a periodic task failed and will run again", e);
             }
         };
-        var unused = timer.scheduleWithFixedDelay(guarded, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
+        var unused = AlignedTimer.repeat(timer, interval, guarded);
     }
 
     private static ExecutorService pool(int threads, int waiting, String name) {

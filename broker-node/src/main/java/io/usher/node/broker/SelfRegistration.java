@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -39,24 +40,39 @@ final class SelfRegistration {
     /** Changes nothing: only the log time of its entry counts. */
     private static final Command NOTHING_NEW = new KeepWaiting(List.of());
 
+    /** A check asks a majority of the site, which is the most costly thing that an idle broker does. */
+    static final int TICKS_WHEN_SETTLED = 5;
+
     private static final Logger LOG = LoggerFactory.getLogger(SelfRegistration.class);
 
     private final ReplicatedBroker broker;
     private final Supplier<GroupMembers> members;
+    private final BooleanSupplier isLed;
     private final RegisterBroker self;
     private final AtomicBoolean busy = new AtomicBoolean();
     /** Whether an entry was written since this broker last rejoined the group. */
     private volatile boolean hasTime;
 
-    /** @param members members of the group as far as this broker knows */
-    SelfRegistration(ReplicatedBroker broker, Supplier<GroupMembers> members, RegisterBroker self) {
+    private int ticks;
+
+    /**
+     * @param members members of the group as far as this broker knows
+     * @param isLed whether this broker knows a primary
+     */
+    SelfRegistration(
+            ReplicatedBroker broker, Supplier<GroupMembers> members, BooleanSupplier isLed, RegisterBroker self) {
         this.broker = broker;
         this.members = members;
+        this.isLed = isLed;
         this.self = self;
     }
 
-    /** Checks once, unless the previous check is still running. */
+    /** Checks once, unless the previous check is still running; more rarely while the broker follows its site. */
     void tick() {
+        ticks = (ticks + 1) % TICKS_WHEN_SETTLED;
+        if (ticks != 0 && hasTime && isLed.getAsBoolean()) {
+            return;
+        }
         GroupMembers group = members.get();
         boolean isMember = !group.voters().isEmpty() && group.find(self.id()).isPresent();
         if (isMember && busy.compareAndSet(false, true)) {

@@ -5,6 +5,7 @@ import io.usher.core.forecast.DueNotifications;
 import io.usher.core.forecast.DueScaling;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.process.AlignedTimer;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.PrimaryListener;
 import io.usher.node.replication.PrimaryTerm;
@@ -164,6 +165,6 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
                 LOG.error("the task for {} failed; the next tick tries again", duty, e);
             }
         };
-        return timer.scheduleWithFixedDelay(guarded, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
+        return AlignedTimer.repeat(timer, interval, guarded);
     }
 }

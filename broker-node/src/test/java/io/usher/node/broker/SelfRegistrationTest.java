@@ -31,7 +31,8 @@ class SelfRegistrationTest {
 
     private final LocalReplicatedBroker site =
             new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
-    private final SelfRegistration entry = new SelfRegistration(site, () -> GROUP, KNOWN);
+    private boolean isLed = true;
+    private final SelfRegistration entry = new SelfRegistration(site, () -> GROUP, () -> isLed, KNOWN);
 
     @BeforeEach
     void knowsTheBroker() {
@@ -48,7 +49,7 @@ class SelfRegistrationTest {
         assertThat(applied().time()).isEqualTo(site.now());
 
         site.elapse(Duration.ofDays(2));
-        entry.tick();
+        tickForAWhile();
         assertThat(applied().time().plus(Duration.ofDays(2))).isEqualTo(site.now());
         assertThat(etag()).isEqualTo(etag);
     }
@@ -57,13 +58,34 @@ class SelfRegistrationTest {
     void learnsTheTimeAgainAfterItWasCutOff() {
         entry.tick();
         site.fail(Meaning.NO_PRIMARY);
+        isLed = false;
         entry.tick();
+        site.elapse(Duration.ofDays(2));
+        site.heal();
+        isLed = true;
+
+        entry.tick();
+
+        assertThat(applied().time()).isEqualTo(site.now());
+    }
+
+    @Test
+    void learnsTheTimeAgainAfterItFellBehindAPrimaryThatItStillHeard() {
+        entry.tick();
+        site.fail(Meaning.NOT_READY);
+        tickForAWhile();
         site.elapse(Duration.ofDays(2));
         site.heal();
 
         entry.tick();
 
         assertThat(applied().time()).isEqualTo(site.now());
+    }
+
+    private void tickForAWhile() {
+        for (int tick = 0; tick < SelfRegistration.TICKS_WHEN_SETTLED; tick++) {
+            entry.tick();
+        }
     }
 
     private String etag() {

@@ -141,13 +141,20 @@ class SuspendedPrimaryTest {
         }
 
         @Override
-        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable duty, long initialDelay, long delay, TimeUnit unit) {
+        public ScheduledFuture<?> schedule(Runnable duty, long delay, TimeUnit unit) {
             duties.add(duty);
-            return schedule(() -> {}, initialDelay, unit);
+            return super.schedule(() -> {}, 0, unit);
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            var unused = super.schedule(task, 0, TimeUnit.SECONDS);
         }
 
         void tick() {
-            duties.forEach(Runnable::run);
+            List<Runnable> due = List.copyOf(duties);
+            duties.clear();
+            due.forEach(Runnable::run);
         }
     }
 }

@@ -40,6 +40,7 @@ public final class CommandRouter {
     private final Batcher batcher;
     private final PrimaryForwarder forwarder;
     private final Executor replies;
+    private final Runnable requestTick;
     private final int limit;
     private final CommandMetrics metrics = new CommandMetrics();
 
@@ -54,12 +55,13 @@ public final class CommandRouter {
             Consensus consensus,
             Batcher batcher,
             PrimaryForwarder forwarder,
-            Executor replies,
+            Background background,
             BatchSettings settings) {
         this.consensus = consensus;
         this.batcher = batcher;
         this.forwarder = forwarder;
-        this.replies = replies;
+        this.replies = background.executor();
+        this.requestTick = background.requestTick();
         this.limit = settings.queueCommands();
     }
 
@@ -101,6 +103,7 @@ public final class CommandRouter {
                     "as many commands are under way as may be, " + limit + "; ask again later");
         }
         pending.add(call);
+        requestTick.run();
         if (closed) {
             call.giveUp();
         }
@@ -154,7 +157,7 @@ public final class CommandRouter {
         retryParked();
     }
 
-    /** Called every few milliseconds: retries parked commands and ends expired ones. */
+    /** Retries parked commands and ends expired ones. Requests the next tick while any command is under way. */
     public void tick() {
         for (PendingCall call : pending) {
             if (call.deadline().isOver()) {
@@ -162,6 +165,9 @@ public final class CommandRouter {
             }
         }
         retryParked();
+        if (pendingCount.get() > 0) {
+            requestTick.run();
+        }
     }
 
     /** Accepts no more commands, and ends waiting calls with the right conclusion for their callers. */

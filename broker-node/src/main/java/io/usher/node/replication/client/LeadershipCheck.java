@@ -74,7 +74,7 @@ public final class LeadershipCheck {
         return check.poll().result();
     }
 
-    /** Called every few milliseconds: open questions go to all voters that were not asked yet. */
+    /** Called every few milliseconds while a read waits: open questions go to all voters that were not asked yet. */
     public void tick() {
         unfinished.forEach(check -> check.poll().takeAll().forEach(voter -> ask(check, voter)));
     }

@@ -46,6 +46,7 @@ public final class LinearizableReads {
     private final Function<BrokerId, Optional<Peer>> peers;
     private final PeerLink link;
     private final Executor replies;
+    private final Runnable requestTick;
 
     private final Deque<WaitingRead> waiting = new ArrayDeque<>();
     /** Lasts from the beginning of its confirmation until its reads are answered. Later reads share the next round. */
@@ -65,12 +66,13 @@ public final class LinearizableReads {
             Replica replica,
             Function<BrokerId, Optional<Peer>> peers,
             PeerLink link,
-            Executor replies) {
+            Background background) {
         this.consensus = consensus;
         this.replica = replica;
         this.peers = peers;
         this.link = link;
-        this.replies = replies;
+        this.replies = background.executor();
+        this.requestTick = background.requestTick();
     }
 
     /** Reads that share one confirmation; compared by identity. */
@@ -144,6 +146,7 @@ public final class LinearizableReads {
             refuseAsClosed(read);
         } else if (waiting.size() < LIMIT) {
             waiting.add(read);
+            requestTick.run();
         } else {
             read.fail(Meaning.OVERLOADED, "as many reads wait as may, " + LIMIT + "; ask again later");
         }
@@ -257,7 +260,7 @@ public final class LinearizableReads {
         startRound();
     }
 
-    /** Called every few milliseconds: retries, ends expired reads, and gives up slow confirmations. */
+    /** Retries, ends expired reads, and gives up slow confirmations. Requests the next tick while any read waits. */
     public void tick() {
         present().filter(round -> round.answering.get() > 0).ifPresent(this::leave);
         present().filter(round -> !round.confirmed && round.deadline.isOver()).ifPresent(this::abandon);
@@ -273,6 +276,13 @@ public final class LinearizableReads {
             replies.execute(() -> overdue.forEach(read -> refuseAsOverdue(read, isBehind)));
         }
         goOn();
+        if (isBusy()) {
+            requestTick.run();
+        }
+    }
+
+    private synchronized boolean isBusy() {
+        return current.isPresent() || !waiting.isEmpty() || isPausing;
     }
 
     private static void refuseAsOverdue(WaitingRead read, boolean isBehind) {

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
  */
 final class FastElection {
 
-    /** How often a broker checks whether its primary is silent. */
+    /** How often a broker checks whether its primary is silent, once a heartbeat is overdue. */
     static final Duration TICK = Duration.ofMillis(20);
 
     /** Allowance for asking and standing on a busy machine. */
     private static final Duration MARGIN = Duration.ofMillis(100);
 
-    /** A broker that did not check for so long was suspended itself, and the silence proves nothing. */
+    /** A broker whose tick took so long was suspended itself, and the silence proves nothing. */
     static final Duration STOPPED = Duration.ofMillis(200);
 
     private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
@@ -37,7 +37,7 @@ final class FastElection {
     private final Duration longPatience;
     private final Consumer<Runnable> background;
     private final LongSupplier nanoTime;
-    private long lastTick;
+    private long nextTick;
     private long trustedFrom;
 
     /**
@@ -59,8 +59,8 @@ final class FastElection {
         this.longPatience = longPatience(patience);
         this.background = background;
         this.nanoTime = nanoTime;
-        this.lastTick = nanoTime.getAsLong();
-        this.trustedFrom = lastTick;
+        this.trustedFrom = nanoTime.getAsLong();
+        this.nextTick = trustedFrom + TICK.toNanos();
     }
 
     /**
@@ -100,16 +100,33 @@ final class FastElection {
         return compared > 0 || (compared == 0 && voters.indexOf(other) < voters.indexOf(self));
     }
 
-    /** Checks whether the primary has been silent for too long. Called every {@link #TICK}, by one thread. */
-    void tick() {
+    /** Checks whether the primary has been silent for too long, and returns the pause until the next check. */
+    Duration tick() {
         long now = nanoTime.getAsLong();
-        if (now - lastTick > STOPPED.toNanos()) {
+        if (now - nextTick > STOPPED.minus(TICK).toNanos()) {
             trustedFrom = now + patience.toNanos();
         }
         if (now - trustedFrom >= 0) {
             attempt(this::standIfSilent);
         }
-        lastTick = nanoTime.getAsLong();
+        long checked = nanoTime.getAsLong();
+        Duration pause = pause();
+        nextTick = checked + pause.toNanos();
+        return pause;
+    }
+
+    /**
+     * Silence grows no faster than time, so no check is needed before the patience can be over. The pause ends
+     * {@link #STOPPED} before that: a suspension that hides in it cannot make the primary seem silent.
+     */
+    private Duration pause() {
+        try {
+            Duration rest = patience.minus(STOPPED).minus(electorate.silence());
+            return rest.compareTo(TICK) > 0 ? rest : TICK;
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("cannot tell for how long the primary has been silent", e);
+            return TICK;
+        }
     }
 
     private void standIfSilent() throws IOException {

@@ -72,9 +72,9 @@ final class Monitors {
     /** Starts the monitors, which run until the threads end. */
     void begin() {
         ReplicationThreads threads = parts.threads();
-        threads.repeat(fastElection::tick, FastElection.TICK);
+        threads.repeatSelfPaced(fastElection::tick);
         threads.repeat(new DiskWatch(node::logProgress, parts.remedy())::tick, DiskWatch.TICK);
-        threads.repeat(new CommitWatch(node.commitLog())::tick, CommitWatch.TICK);
+        threads.repeatSelfPaced(new CommitWatch(node.commitLog())::tick);
         threads.repeat(watchdog()::tick, Watchdog.TICK);
         threads.repeat(durable::tick, DurableMarkUpdater.TICK);
         peerConnections.begin(threads);

@@ -71,7 +71,7 @@ public final class RatisConsensus implements Consensus {
         closed = true;
     }
 
-    /** Called every few milliseconds. */
+    /** Called every few milliseconds while a read waits. */
     void tick() {
         check.tick();
     }

@@ -38,7 +38,6 @@ import io.usher.node.replication.client.Replica;
 import io.usher.node.replication.storage.SiteOrigin;
 import io.usher.node.replication.storage.StorageDirectory;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +55,6 @@ import org.slf4j.LoggerFactory;
 
 /** The replication of one broker: connects the log, the state, the router and the monitors. Thread-safe. */
 public final class Replication implements ReplicatedBroker, AutoCloseable {
-
-    private static final Duration TICK = Duration.ofMillis(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
 
@@ -100,14 +97,13 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         this.admission = new GroupAdmission(settings.group().self());
         Batcher batcher = new Batcher(consensus, settings.batching(), threads.replies());
         PrimaryForwarder forwarder = new PrimaryForwarder(this::peer, link, settings.batching(), threads.replies());
-        this.router = new CommandRouter(consensus, batcher, forwarder, threads.replies(), settings.batching());
-        this.reads = new LinearizableReads(consensus, replica, this::peer, link, threads.replies());
+        this.router = new CommandRouter(consensus, batcher, forwarder, threads.forReplies(), settings.batching());
+        this.reads = new LinearizableReads(consensus, replica, this::peer, link, threads.forReplies());
         this.endpoint = new LocalEndpoint(storage.group().toString(), consensus, batcher, reads, replica::featureLevel);
         this.handOver = ownHandOver();
         this.control = ownControl();
         Snapshots snapshots = new Snapshots(settings.group().site());
-        SnapshotRhythm rhythm = new SnapshotRhythm(settings.snapshots(), Math::random);
-        this.snapshotTaker = new SnapshotTaker(rhythm, replica, snapshots, this::publishSnapshot, threads.snapshots());
+        this.snapshotTaker = ownSnapshotTaker(snapshots);
         this.archive = new LogArchive(() -> running().division().getRaftLog(), snapshots);
         this.statusReader = new StatusReader(settings.group().selfPeer(), members, replica, snapshots, storage);
         LeadershipEvents leadership = new LeadershipEvents(
@@ -127,6 +123,11 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         return new RatisConsensus(
                 new LeadershipCheck(settings.group().self(), members::electorates, this::termOf),
                 new KnownPrimary(settings.election().most()));
+    }
+
+    private SnapshotTaker ownSnapshotTaker(Snapshots snapshots) {
+        SnapshotRhythm rhythm = new SnapshotRhythm(settings.snapshots(), Math::random);
+        return new SnapshotTaker(rhythm, replica, snapshots, this::publishSnapshot, threads.forSnapshots());
     }
 
     private CompletionStage<Long> termOf(Peer other, Deadline deadline) {
@@ -185,7 +186,7 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
     private void open() throws IOException {
         RaftNode started = RaftNode.start(settings, storage, stateMachine, consensus);
         node = Optional.of(started);
-        threads.repeat(this::tick, TICK);
+        threads.repeatOnRequest(this::tick);
         Monitors begun = new Monitors(started, monitoredParts(), this::termOf);
         monitors = Optional.of(begun);
         begun.begin();

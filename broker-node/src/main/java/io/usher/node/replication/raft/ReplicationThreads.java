@@ -2,6 +2,7 @@ package io.usher.node.replication.raft;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.replication.client.Background;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -16,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,13 @@ public final class ReplicationThreads implements AutoCloseable {
     /** More questions are never open: the group is small, and a broker that hangs is asked again later. */
     private static final int VOTE_THREADS = 16;
 
+    /** How often commands and reads that wait are retried and checked for their deadlines. */
+    private static final Duration TICK = Duration.ofMillis(20);
+
+    /** The only thing that falls due without a request is a snapshot, by its age. */
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
+    private final TickRequests ticks = new TickRequests(TICK, IDLE_TICK);
     private final ExecutorService replies;
     private final ExecutorService leadership;
     private final ExecutorService snapshots;
@@ -83,8 +92,13 @@ public final class ReplicationThreads implements AutoCloseable {
         return leadership;
     }
 
-    Executor snapshots() {
-        return snapshots;
+    /** For the parts that answer commands and reads. */
+    Background forReplies() {
+        return new Background(replies, ticks::request);
+    }
+
+    Background forSnapshots() {
+        return new Background(snapshots, ticks::request);
     }
 
     /** Runs tasks that wait for another broker's vote; refuses when too many wait. */
@@ -100,6 +114,37 @@ public final class ReplicationThreads implements AutoCloseable {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(timerThreads);
         timers.add(timer);
         var unused = timer.scheduleWithFixedDelay(task, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** As {@link #repeat}, for a task that returns the pause until its next run. */
+    void repeatSelfPaced(Supplier<Duration> task) {
+        loop(() -> TimeUnit.NANOSECONDS.sleep(task.get().toNanos()));
+    }
+
+    /** Runs the one task that serves {@link Background#requestTick}; otherwise as {@link #repeat}. */
+    void repeatOnRequest(Runnable task) {
+        loop(() -> {
+            ticks.await();
+            task.run();
+        });
+    }
+
+    private interface Round {
+        void run() throws InterruptedException;
+    }
+
+    private void loop(Round round) {
+        ExecutorService timer = Executors.newSingleThreadExecutor(timerThreads);
+        timers.add(timer);
+        timer.execute(() -> {
+            try {
+                while (!timer.isShutdown()) {
+                    round.run();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /** Runs a task once, soon; not at all after the close. The task must not throw. */

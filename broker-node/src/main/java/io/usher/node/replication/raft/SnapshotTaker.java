@@ -1,8 +1,8 @@
 package io.usher.node.replication.raft;
 
+import io.usher.node.replication.client.Background;
 import io.usher.node.replication.client.Replica;
 import java.io.IOException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -23,7 +23,7 @@ final class SnapshotTaker {
     private final Replica replica;
     private final Snapshots snapshots;
     private final Publisher publisher;
-    private final Executor background;
+    private final Background background;
 
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicBoolean busy = new AtomicBoolean();
@@ -33,7 +33,7 @@ final class SnapshotTaker {
     private volatile long notBeforeNanos = lastNanos;
 
     SnapshotTaker(
-            SnapshotRhythm rhythm, Replica replica, Snapshots snapshots, Publisher publisher, Executor background) {
+            SnapshotRhythm rhythm, Replica replica, Snapshots snapshots, Publisher publisher, Background background) {
         this.rhythm = rhythm;
         this.replica = replica;
         this.snapshots = snapshots;
@@ -50,6 +50,9 @@ final class SnapshotTaker {
     /** An entry of this size was applied. */
     void applied(int entryBytes) {
         bytes.addAndGet(entryBytes);
+        if (isDue()) {
+            background.requestTick().run();
+        }
     }
 
     /** The state comes from the newest snapshot, which has this index. */
@@ -60,10 +63,10 @@ final class SnapshotTaker {
         rhythm.restored(snapshots.newestBytes());
     }
 
-    /** Called every few milliseconds: takes a snapshot in the background if one is due. */
+    /** Called on request and once a second: takes a snapshot in the background if one is due. */
     void tick() {
         if (isDue() && busy.compareAndSet(false, true)) {
-            background.execute(this::take);
+            background.executor().execute(this::take);
         }
     }
 

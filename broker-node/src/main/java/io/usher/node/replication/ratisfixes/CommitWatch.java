@@ -13,11 +13,15 @@ import org.slf4j.LoggerFactory;
 public final class CommitWatch {
 
     /** Interval of the checks. */
-    public static final Duration TICK = Duration.ofMillis(50);
+    static final Duration TICK = Duration.ofMillis(50);
+
+    /** The same while nothing is written. */
+    static final Duration IDLE_TICK = Duration.ofMillis(250);
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitWatch.class);
 
     private final Log log;
+    private long lastAppended = -1;
     private long lastMissed = -1;
     private int waited;
     /** Ticks to wait. Doubles with each empty entry, so that useless ones do not fill the log. */
@@ -44,12 +48,18 @@ public final class CommitWatch {
         this.log = log;
     }
 
-    public void tick() {
+    /** Checks once, and returns the pause until the next check. */
+    public Duration tick() {
         try {
-            look(log.read());
+            Reading reading = log.read();
+            boolean isIdle = reading.appended() == lastAppended && reading.committed() >= reading.appended();
+            lastAppended = reading.appended();
+            look(reading);
+            return isIdle ? IDLE_TICK : TICK;
         } catch (IOException | RuntimeException e) {
             // Ratis has closed the log, or is appending another entry: then no empty one is needed.
             LOG.debug("no empty entry was appended", e);
+            return TICK;
         }
     }
 

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,7 @@ class CommandRouterTest {
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final FakeConsensus consensus = new FakeConsensus();
+    private final AtomicBoolean isTickRequested = new AtomicBoolean();
     private final FakeLink link = new FakeLink();
     private final Replica replica = new Replica(OutcomeListener.NONE);
     private final Batcher batcher = new Batcher(consensus, BatchSettings.DEFAULTS, Runnable::run);
@@ -57,8 +59,15 @@ class CommandRouterTest {
                     link,
                     BatchSettings.DEFAULTS,
                     Runnable::run),
-            Runnable::run,
+            new Background(Runnable::run, () -> isTickRequested.set(true)),
             BatchSettings.DEFAULTS);
+
+    /** As the timer of a broker, which ticks only on request. */
+    private void tick() {
+        if (isTickRequested.getAndSet(false)) {
+            router.tick();
+        }
+    }
 
     private CompletableFuture<Committed> submit(Command command, Optional<String> request, Deadline deadline) {
         return router.submit(new Submission(command, request.map(RequestId::new), deadline))
@@ -96,10 +105,22 @@ class CommandRouterTest {
         Optional<RequestId> first = proposalOf(link.calls().get(0)).request();
         assertThat(first).isPresent();
         link.calls().get(0).answer().completeExceptionally(new IllegalStateException("connection broke"));
-        router.tick();
+        tick();
         assertThat(proposalOf(link.calls().get(1)).request()).isEqualTo(first);
         link.calls().get(1).answer().complete(List.of(new AttemptResult.Done(COMMITTED)));
         assertThat(answer.join()).isEqualTo(COMMITTED);
+    }
+
+    @Test
+    void requestsTicksOnlyWhileACommandIsUnderWay() {
+        var unused = submit(CREATE, Optional.of("r1"), SOON);
+        tick();
+        assertThat(isTickRequested).isTrue();
+
+        consensus.commit(replica, batcher);
+        tick();
+
+        assertThat(isTickRequested).isFalse();
     }
 
     @Test
@@ -114,7 +135,7 @@ class CommandRouterTest {
     void waitsOutAnElection() {
         consensus.follow(Optional.empty());
         CompletableFuture<Committed> answer = submit(CREATE, Optional.of("r1"), SOON);
-        router.tick();
+        tick();
         assertThat(answer).isNotDone();
         consensus.lead(3);
         router.primaryChanged();
@@ -172,10 +193,10 @@ class CommandRouterTest {
         consensus.follow(Optional.of(FIRST.id()));
         CompletableFuture<Committed> answer = submit(CREATE, Optional.of("r1"), SOON);
         link.calls().get(0).answer().completeExceptionally(new IllegalStateException("connection broke"));
-        router.tick();
+        tick();
         link.calls().get(1).answer().complete(failure(AttemptFailure.OVERLOADED));
         assertThat(answer).isNotDone();
-        router.tick();
+        tick();
         link.calls().get(2).answer().complete(List.of(new AttemptResult.Done(COMMITTED)));
         assertThat(answer.join()).isEqualTo(COMMITTED);
     }
@@ -208,7 +229,7 @@ class CommandRouterTest {
 
     private void awaitEnd(CompletableFuture<Committed> answer) {
         Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
-            router.tick();
+            tick();
             return answer.isDone();
         });
     }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -35,10 +36,22 @@ class LinearizableReadsTest {
     private static final Duration LONGER_THAN_A_ROUND = Duration.ofMillis(1_200);
 
     private final FakeConsensus consensus = new FakeConsensus();
+    private final AtomicBoolean isTickRequested = new AtomicBoolean();
     private final FakeLink link = new FakeLink();
     private final Replica replica = new Replica(OutcomeListener.NONE);
-    private final LinearizableReads reads =
-            new LinearizableReads(consensus, replica, id -> Optional.of(PRIMARY), link, Runnable::run);
+    private final LinearizableReads reads = new LinearizableReads(
+            consensus,
+            replica,
+            id -> Optional.of(PRIMARY),
+            link,
+            new Background(Runnable::run, () -> isTickRequested.set(true)));
+
+    /** As the timer of a broker, which ticks only on request. */
+    private void tick() {
+        if (isTickRequested.getAndSet(false)) {
+            reads.tick();
+        }
+    }
 
     private CompletableFuture<ReadResult<Long>> read(Freshness freshness, Deadline deadline) {
         return reads.read(freshness, deadline, view -> view.applied().index()).toCompletableFuture();
@@ -55,6 +68,18 @@ class LinearizableReadsTest {
         consensus.follow(Optional.empty());
         assertThat(read(Freshness.STALE, SOON).join().value()).isEqualTo(4);
         assertThat(consensus.confirmations()).isEmpty();
+    }
+
+    @Test
+    void requestsTicksOnlyWhileAReadWaits() {
+        var unused = read(Freshness.LINEARIZABLE, SOON);
+        tick();
+        assertThat(isTickRequested).isTrue();
+
+        consensus.confirmations().get(0).complete(replica.appliedIndex());
+        tick();
+
+        assertThat(isTickRequested).isFalse();
     }
 
     @Test
@@ -137,7 +162,7 @@ class LinearizableReadsTest {
         consensus.confirmations().get(0).completeExceptionally(new IllegalStateException("no majority"));
         var unusedSecond = readOn(Runnable::run);
         assertThat(consensus.confirmations()).hasSize(1);
-        reads.tick();
+        tick();
         assertThat(consensus.confirmations()).hasSize(2);
     }
 
@@ -147,7 +172,11 @@ class LinearizableReadsTest {
         ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
         List<Runnable> replies = new ArrayList<>();
         LinearizableReads busy = new LinearizableReads(
-                consensus, new Replica(OutcomeListener.NONE, lock), id -> Optional.of(PRIMARY), link, replies::add);
+                consensus,
+                new Replica(OutcomeListener.NONE, lock),
+                id -> Optional.of(PRIMARY),
+                link,
+                new Background(replies::add, () -> {}));
         CompletableFuture<ReadResult<Long>> answer;
         lock.writeLock().lock();
         try {
@@ -182,7 +211,7 @@ class LinearizableReadsTest {
         List<Integer> confirmations = new ArrayList<>();
         reads.read(Freshness.LINEARIZABLE, SOON, view -> {
             var unused = read(Freshness.LINEARIZABLE, SOON);
-            reads.tick();
+            tick();
             return confirmations.add(consensus.confirmations().size());
         });
         consensus.confirmations().get(0).complete(replica.appliedIndex());
@@ -208,7 +237,7 @@ class LinearizableReadsTest {
         link.readIndexes().get(0).complete(6L);
         CompletableFuture<ReadResult<Long>> hasty = read(Freshness.LINEARIZABLE, Deadline.after(LONGER_THAN_A_ROUND));
         Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
-            reads.tick();
+            tick();
             return hasty.isDone();
         });
         assertThatThrownBy(hasty::join)
@@ -239,7 +268,7 @@ class LinearizableReadsTest {
         CompletableFuture<ReadResult<Long>> answer =
                 read(Freshness.LINEARIZABLE, Deadline.after(Duration.ofMillis(300)));
         Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
-            reads.tick();
+            tick();
             return answer.isDone();
         });
         assertThatThrownBy(answer::join)

@@ -17,6 +17,7 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.StorageSettings;
+import io.usher.node.replication.client.Background;
 import io.usher.node.replication.client.LeadershipCheck;
 import io.usher.node.replication.client.Replica;
 import io.usher.node.replication.codec.CommandCodec;
@@ -101,7 +102,7 @@ class BrokerStateMachineTest {
                                 replica,
                                 snapshots,
                                 () -> {},
-                                Runnable::run),
+                                new Background(Runnable::run, () -> {})),
                         opened)));
     }
 

@@ -159,6 +159,43 @@ class FastElectionTest {
     }
 
     @Test
+    void sleepsWhileThePrimaryIsHeardAndStillStandsWithinATickOfThePatience() {
+        electorate.willing(B3, END);
+        for (int heard = 0; heard < PATIENCE.toMillis(); heard++) {
+            electorate.stood.clear();
+            electorate.silence = Duration.ofMillis(heard);
+            FastElection succession = succession(B1);
+
+            for (Duration pause = succession.tick(); electorate.stood.isEmpty(); pause = succession.tick()) {
+                pass(pause);
+            }
+
+            assertThat(electorate.silence).isBetween(PATIENCE, PATIENCE.plus(FastElection.TICK));
+        }
+        electorate.silence = Duration.ZERO;
+        assertThat(succession(B1).tick()).isGreaterThan(PATIENCE.dividedBy(2));
+    }
+
+    @Test
+    void noSuspensionDuringALongPauseMakesThePrimarySeemSilent() {
+        electorate.willing(B3, END);
+        for (int suspended = 0; suspended < 2 * PATIENCE.toMillis(); suspended++) {
+            electorate.silence = Duration.ZERO;
+            FastElection succession = succession(B1);
+
+            pass(succession.tick().plusMillis(suspended));
+            succession.tick();
+        }
+
+        assertThat(electorate.polls).isZero();
+    }
+
+    private void pass(Duration silent) {
+        now += silent.toNanos();
+        electorate.silence = electorate.silence.plus(silent);
+    }
+
+    @Test
     void aPrimaryDoesNotStandAgainstItself() {
         electorate.silence = PATIENCE.multipliedBy(2);
 

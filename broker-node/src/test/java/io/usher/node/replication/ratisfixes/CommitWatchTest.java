@@ -62,6 +62,19 @@ class CommitWatchTest {
         assertThat(emptyEntries).isOne();
     }
 
+    @Test
+    void checksRarelyOnlyWhileNothingIsWrittenAndAllIsCommitted() {
+        tick(1);
+        assertThat(watch.tick()).isEqualTo(CommitWatch.IDLE_TICK);
+
+        reading = new Reading(11, 11, false);
+        assertThat(watch.tick()).isEqualTo(CommitWatch.TICK);
+
+        reading = new Reading(12, 11, false);
+        tick(1);
+        assertThat(watch.tick()).isEqualTo(CommitWatch.TICK);
+    }
+
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
             watch.tick();
