@@ -50,6 +50,14 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Nothing but full load for so long, and how often the lead changed meanwhile.")
     private Optional<Integer> steady = Optional.empty();
 
+    @Option(
+            names = "--idle",
+            arity = "0..1",
+            fallbackValue = "5",
+            paramLabel = "MINUTES",
+            description = "Nothing but memory and processor time of an idle site. Default: ${FALLBACK-VALUE} minutes.")
+    private Optional<Integer> idle = Optional.empty();
+
     @Option(names = "--heap", defaultValue = "2g", description = "Heap of each broker. Default: ${DEFAULT-VALUE}.")
     private String heap = "2g";
 
@@ -63,11 +71,16 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (steady.isPresent() && steady.get() < 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "--steady must be 1 minute or more, found " + steady.get());
+        steady.ifPresent(minutes -> requireMinutes("--steady", minutes));
+        idle.ifPresent(minutes -> requireMinutes("--idle", minutes));
+        if (steady.isPresent() && idle.isPresent()) {
+            throw new ParameterException(spec.commandLine(), "expected --steady or --idle, found both");
         }
         Path folder = Files.createDirectories(out).toAbsolutePath();
+        if (idle.isPresent()) {
+            IdleBench.run(folder.resolve("usher"), idle.get(), BenchCommand::say);
+            return 0;
+        }
         if (steady.isPresent()) {
             return holdOn(Duration.ofMinutes(steady.get()), folder);
         }
@@ -79,6 +92,12 @@ public final class BenchCommand implements Callable<Integer> {
         System.out.print(report.table());
         System.out.println("figures: " + folder.resolve("bench.json"));
         return report.isWithoutFailures() ? 0 : 1;
+    }
+
+    private void requireMinutes(String option, int minutes) {
+        if (minutes < 1) {
+            throw new ParameterException(spec.commandLine(), option + " must be 1 minute or more, found " + minutes);
+        }
     }
 
     private int holdOn(Duration time, Path folder) throws InterruptedException {

@@ -64,6 +64,12 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** Runs the JVMs as {@code usher server} does, without the options that save memory and time in tests. */
+    public ClusterBuilder asInProduction() {
+        jvmOptions.clear();
+        return withJvmOptions("@" + Installation.ofThisBuild().serverOptions());
+    }
+
     /** Adds to the command line of every broker's JVM; later options win. */
     public ClusterBuilder withJvmOptions(String... options) {
         jvmOptions.addAll(List.of(options));
