@@ -2,7 +2,7 @@
  * Measures desktops in tabs through one gateway, and then the same desktops in xfreerdp through another: PortalIT.
  * Every desktop shows a clock that ticks once a second. Times are those of the first user, beside all the others.
  */
-import { execFileSync, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, openSync, readFileSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -132,11 +132,12 @@ function inFreeRdp(watched, unwatched) {
   };
 }
 
-// From the end of the program that presses the key, which takes longer to start than the key to come back.
+// The program that presses the key takes longer to start than the key to come back, so it says when it is ready.
 async function timeKeyOnScreen({ env, line }, key) {
   const look = () => line(PROMPT.y + PROMPT.height / 2);
   const before = look();
-  execFileSync("xdotool", ["mousemove", "300", "220", "key", "--delay", "0", key], { env });
+  const words = ["mousemove", "300", "220", "exec", "--sync", "--args", "1", "echo", "key", "--delay", "0", key];
+  await once(spawn("xdotool", words, { env }).stdout, "data");
   const start = performance.now();
   while (look().equals(before)) {
     await pause(1);

@@ -4,6 +4,12 @@ import com.google.common.base.Suppliers;
 import io.usher.node.gateway.BrokerCalls;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.grpc.Status;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.GetSignInRequest;
+import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.SignInServiceGrpc;
+import java.util.concurrent.CompletableFuture;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -14,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells load balancers whether people would get desktops here: a read as the gateway has to succeed, which takes a
- * broker in reach, a primary with a majority, and the gateway's certificate and role. Thread-safe.
+ * Tells load balancers whether people would get desktops here: a read of sessions and one of sign-ins have to be answered, which takes a
+ * broker in reach, a primary with a majority, and the gateway's certificate and both its roles. Thread-safe.
  */
 final class HealthRoute implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(HealthRoute.class);
@@ -32,8 +38,16 @@ final class HealthRoute implements Handler<RoutingContext> {
     HealthRoute(BrokerCalls brokers) {
         ListSessionsRequest request =
                 ListSessionsRequest.newBuilder().setUser("health-check").build();
+        GetSignInRequest unknown =
+                GetSignInRequest.newBuilder().setToken(SignInToken.create()).build();
+        BrokerCalls quick = brokers.within(LIMIT);
         this.read = Suppliers.memoizeWithExpiration(
-                () -> brokers.within(LIMIT).call(SessionServiceGrpc.getListSessionsMethod(), request), FRESH);
+                () -> quick.call(SessionServiceGrpc.getListSessionsMethod(), request)
+                        .thenCompose(sessions -> quick.call(SignInServiceGrpc.getGetSignInMethod(), unknown))
+                        .exceptionallyCompose(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                                ? CompletableFuture.completedStage(GetSignInResponse.getDefaultInstance())
+                                : CompletableFuture.failedStage(cause)),
+                FRESH);
     }
 
     /**

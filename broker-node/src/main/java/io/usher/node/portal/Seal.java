@@ -45,17 +45,13 @@ final class Seal {
         return bytes;
     }
 
-    static String text(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
     /** Returns the content in base64url. */
     String close(Purpose purpose, JsonObject content) {
         byte[] nonce = randomBytes(NONCE_BYTES);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, purpose, nonce)
                     .doFinal(content.toBuffer().getBytes());
-            return text(ByteBuffer.allocate(NONCE_BYTES + sealed.length)
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(ByteBuffer.allocate(NONCE_BYTES + sealed.length)
                     .put(nonce)
                     .put(sealed)
                     .array());

@@ -3,6 +3,7 @@ package io.usher.node.portal;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.usher.node.gateway.BrokerCalls;
+import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.DeleteSignInRequest;
 import io.usher.proto.v1.GetSignInRequest;
@@ -26,9 +27,6 @@ final class SignInCookies {
     private static final Logger LOG = LoggerFactory.getLogger(SignInCookies.class);
 
     private static final String NAME = "usher";
-    private static final String TOKEN_PREFIX = "usher_signin_";
-    private static final Pattern VALUE = Pattern.compile("(" + TOKEN_PREFIX + "[\\w-]{43})\\.([\\w-]*)");
-    private static final int TOKEN_BYTES = 32;
     private static final int SALT_BYTES = 16;
 
     private final BrokerCalls brokers;
@@ -51,14 +49,14 @@ final class SignInCookies {
     }
 
     private Future<Optional<Visitor>> find(Exchange exchange, String cookie) {
-        Matcher parts = VALUE.matcher(cookie);
-        if (!parts.matches()) {
+        String[] parts = cookie.split("\\.", 2);
+        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
             return Future.succeededFuture(Optional.empty());
         }
-        String token = parts.group(1);
+        String token = parts[0];
         GetSignInRequest request = GetSignInRequest.newBuilder().setToken(token).build();
         return exchange.after(brokers.call(SignInServiceGrpc.getGetSignInMethod(), request))
-                .map(answer -> Optional.of(visitor(token, answer.getSignIn(), parts.group(2))))
+                .map(answer -> Optional.of(visitor(token, answer.getSignIn(), parts[1])))
                 .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
                         ? Future.succeededFuture(Optional.empty())
                         : Future.failedFuture(cause));
@@ -72,7 +70,7 @@ final class SignInCookies {
 
     /** Signs in a person whom the portal has authenticated. */
     Future<Visitor> create(Exchange exchange, SignIn.Builder person, SignInSecrets secrets) {
-        String token = TOKEN_PREFIX + Seal.text(Seal.randomBytes(TOKEN_BYTES));
+        String token = SignInToken.create();
         CreateSignInRequest request = CreateSignInRequest.newBuilder()
                 .setSignIn(person.setSalt(ByteString.copyFrom(Seal.randomBytes(SALT_BYTES))))
                 .setToken(token)

@@ -45,6 +45,8 @@ async function show(found) {
   } else if (!goOn()) {
     byId("title").focus();
     await loadTiles();
+    // The RDP client comes while the user chooses.
+    document.head.append(element("link", { rel: "prefetch", href: "rdp/iron-remote-desktop-rdp.js" }));
   }
 }
 
