@@ -1,27 +1,28 @@
 package io.usher.node.portal;
 
 import com.google.common.base.Suppliers;
-import io.usher.node.gateway.BrokerCalls;
-import io.usher.proto.v1.ListSessionsRequest;
-import io.usher.proto.v1.SessionServiceGrpc;
 import io.grpc.Status;
+import io.usher.node.gateway.BrokerCalls;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
-import java.util.concurrent.CompletableFuture;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells load balancers whether people would get desktops here: a read of sessions and one of sign-ins have to be answered, which takes a
- * broker in reach, a primary with a majority, and the gateway's certificate and both its roles. Thread-safe.
+ * Tells load balancers whether people would get desktops here: a read of sessions and one of sign-ins have to be
+ * answered, which takes a broker in reach, a primary with a majority, and the gateway's certificate and both its roles.
+ * Thread-safe.
  */
 final class HealthRoute implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(HealthRoute.class);
@@ -44,9 +45,10 @@ final class HealthRoute implements Handler<RoutingContext> {
         this.read = Suppliers.memoizeWithExpiration(
                 () -> quick.call(SessionServiceGrpc.getListSessionsMethod(), request)
                         .thenCompose(sessions -> quick.call(SignInServiceGrpc.getGetSignInMethod(), unknown))
-                        .exceptionallyCompose(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
-                                ? CompletableFuture.completedStage(GetSignInResponse.getDefaultInstance())
-                                : CompletableFuture.failedStage(cause)),
+                        .exceptionallyCompose(
+                                cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                                        ? CompletableFuture.completedStage(GetSignInResponse.getDefaultInstance())
+                                        : CompletableFuture.failedStage(cause)),
                 FRESH);
     }
 
