@@ -65,8 +65,7 @@ class InstallationIT {
                     .anyMatch(line -> line.contains("io.usher.proto.v1.ListPoolsResponse "))
                     .noneMatch(line -> line.contains("ch.qos.logback."))
                     .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
-                    .noneMatch(line -> line.contains(" io.netty."))
-                    .hasSizeLessThan(2500);
+                    .hasSizeLessThan(4000);
         }
     }
 

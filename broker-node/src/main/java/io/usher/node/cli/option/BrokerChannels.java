@@ -16,8 +16,6 @@ import io.usher.node.cli.client.ChannelSource;
 import io.usher.node.config.Address;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.ConnectionThreads;
-import io.usher.node.wire.direct.DirectChannel;
-import io.usher.node.wire.direct.DirectTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,14 +76,7 @@ public final class BrokerChannels implements ChannelSource {
 
     @Override
     public ManagedChannel open(Address server) {
-        Optional<TlsChannelCredentials> tls = credentials instanceof TlsChannelCredentials given
-                        && server.socket().isEmpty()
-                ? Optional.of(given)
-                : Optional.empty();
-        return new DirectChannel(
-                new DirectTarget(server.host(), server.port(), server.socket(), tls),
-                headers,
-                () -> ChannelSettings.build(builder(server).userAgent(DirectChannel.USER_AGENT), List.of()));
+        return ChannelSettings.build(builder(server).userAgent("usher-cli"), headers);
     }
 
     /** Only here the contents of the TLS files are looked at. */
