@@ -12,13 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Signing in and out at an OpenID Connect provider. Any gateway finishes what another one began. Thread-safe. */
 final class OidcRoutes {
-    private static final Logger LOG = LoggerFactory.getLogger(OidcRoutes.class);
-
     private static final String CALLBACK = "/oidc/callback";
     private static final String PENDING = "usher-pending";
     private static final Duration TIME_TO_SIGN_IN = Duration.ofMinutes(15);
@@ -83,15 +79,12 @@ final class OidcRoutes {
                 .otherwise("/?problem=provider_failed");
     }
 
-    private static <T> Future<T> ask(Exchange exchange, Callable<T> question) {
+    private <T> Future<T> ask(Exchange exchange, Callable<T> question) {
         return exchange.context().vertx().executeBlocking(question, false).recover(cause -> {
             if (!(cause instanceof TokenException)) {
                 return Future.failedFuture(cause);
             }
-            LOG.info(
-                    "refused client={} reason=provider_failed: {}",
-                    exchange.client().getHostAddress(),
-                    cause.getMessage());
+            replies.log(exchange, "provider_failed", String.valueOf(cause.getMessage()));
             return Future.failedFuture(new PortalException(502, "provider_failed", "the gateway's log says why"));
         });
     }

@@ -39,6 +39,13 @@ final class Replies {
         }
     }
 
+    /** Logs a refusal, unless another one has just been logged. */
+    void log(Exchange exchange, String reason, String words) {
+        if (lines.tryAcquire()) {
+            LOG.info("refused client={} reason={}: {}", exchange.client().getHostAddress(), reason, words);
+        }
+    }
+
     /** The words of a broker name roles, rules and hosts: they go to the log, and the reason alone to the browser. */
     PortalException refusal(Exchange exchange, Throwable failure) {
         for (Throwable cause : Throwables.getCausalChain(failure)) {
@@ -47,9 +54,7 @@ final class Replies {
             }
             if (cause instanceof StatusRuntimeException || cause instanceof StatusException) {
                 String reason = BrokerCalls.reason(cause);
-                if (lines.tryAcquire()) {
-                    LOG.info("refused client={} reason={}: {}", exchange.client(), reason, BrokerCalls.words(cause));
-                }
+                log(exchange, reason, BrokerCalls.words(cause));
                 if (BrokerCalls.isTransient(cause)) {
                     return new PortalException(503, "unavailable", "no broker served in time; try again");
                 }

@@ -49,6 +49,12 @@ final class StaticFiles implements Handler<RoutingContext> {
     public void handle(RoutingContext context) {
         String asked = context.normalizedPath().substring(path.length());
         String name = asked.isEmpty() ? "index.html" : asked;
+        Content known = contents.get(name);
+        if (known != null) {
+            // Not by way of the worker threads, which may all wait for a directory that is down.
+            answer(context, name, known);
+            return;
+        }
         URL file = NAME.matcher(name).matches() ? StaticFiles.class.getResource(folder + name) : null;
         if (file == null) {
             throw new PortalException(404, "not_found", "there is no such page; the portal begins at /");

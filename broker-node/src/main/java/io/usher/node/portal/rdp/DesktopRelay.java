@@ -111,7 +111,7 @@ public final class DesktopRelay {
     }
 
     private void forward(Buffer bytes, ReadStream<Buffer> from, WriteStream<Buffer> to) {
-        if (hasEnded) {
+        if (hasEnded || browser.isClosed()) {
             return;
         }
         to.write(bytes);

@@ -28,11 +28,18 @@ let onChange = () => {};
 translatePage();
 showProgress(text("connecting"));
 // Before the seat is asked for: on a slow line its ticket would end while the RDP client loads.
-const screen = await import("./screen.js");
+const screen = await import("./screen.js").catch(offerReload);
 await setUpToolbar(screen, () => onChange());
 for (;;) {
   await tellEnd(await work().catch(reasonOf));
   showProgress(text("connecting"));
+}
+
+// Browsers do not try a module again that has failed to load.
+async function offerReload(error) {
+  await offer(text("notConnected"), problem(reasonOf(error)), text("tryAgain"));
+  location.reload();
+  await new Promise(() => {});
 }
 
 function reasonOf(error) {
