@@ -158,6 +158,7 @@ final class PortalConfiguration {
                                 settings.get(PortalOptions.USER_CLAIM),
                                 settings.get(PortalOptions.GROUPS_CLAIM)),
                         settings.find(PortalOptions.CLIENT_SECRET),
-                        settings.get(PortalOptions.SCOPES)));
+                        settings.get(PortalOptions.SCOPES),
+                        settings.get(PortalOptions.DOMAINS)));
     }
 }

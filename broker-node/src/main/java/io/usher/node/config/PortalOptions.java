@@ -122,6 +122,13 @@ final class PortalOptions {
             "preferred_username",
             "The claim with the name that a person has on the hosts. People must not be able to",
             "change it.");
+    static final Option<List<String>> DOMAINS = Option.implied(
+            "sign-in.oidc.domains",
+            new ListType<>(OptionTypes.text(
+                    "DOMAIN", "a domain, such as corp.example", text -> text.matches("[^\\s@\\\\]{1,253}"))),
+            List.of(),
+            "Domains that names from the provider may have. Names with another one are refused, since",
+            "a guest vera@partner.example would get the desktop and the roles of vera.");
     static final Option<String> GROUPS_CLAIM = Option.implied(
             "sign-in.oidc.groups-claim", OptionTypes.NAME, "groups", "The claim that lists a person's groups.");
 
@@ -145,6 +152,7 @@ final class PortalOptions {
             ISSUER_CA,
             SCOPES,
             USER_CLAIM,
+            DOMAINS,
             GROUPS_CLAIM);
 
     private PortalOptions() {}

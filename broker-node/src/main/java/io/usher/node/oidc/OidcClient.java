@@ -152,6 +152,9 @@ public final class OidcClient {
             JWTClaimsSet claims = check.verified(idToken);
             requireOwn(claims, begun);
             TokenHolder holder = check.holder(completed(claims, tokens));
+            if (!settings.allows(holder.user())) {
+                throw refused("the person's name has a domain that is not in sign-in.oidc.domains; add your own there");
+            }
             return new SignedIn(
                     holder.user(), holder.groups().stream().distinct().toList(), idToken);
         });

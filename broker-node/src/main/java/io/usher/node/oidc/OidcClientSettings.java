@@ -1,6 +1,7 @@
 package io.usher.node.oidc;
 
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,11 +11,22 @@ import java.util.Optional;
  * @param tokens the provider, and how its ID tokens are read; their audience is the id of the client
  * @param secretFile holds the secret of a confidential client; empty for a public one
  * @param scopes what the client asks for beside {@code openid}
+ * @param domains those that a name may have; a name without one is always taken
  */
-public record OidcClientSettings(OidcSettings tokens, Optional<Path> secretFile, List<String> scopes) {
+public record OidcClientSettings(OidcSettings tokens, Optional<Path> secretFile, List<String> scopes, List<String> domains) {
 
     public OidcClientSettings {
         scopes = List.copyOf(scopes);
+        domains = List.copyOf(domains);
+    }
+
+    /** Whether a name has no domain, or just one of the listed ones, before a backslash or behind an at sign. */
+    boolean allows(String name) {
+        String[] parts = Normalizer.normalize(name, Normalizer.Form.NFKC).split("[@\\\\]", -1);
+        if (parts.length != 2) {
+            return parts.length == 1;
+        }
+        return domains.stream().anyMatch(parts[name.contains("\\") ? 0 : 1]::equalsIgnoreCase);
     }
 
     public String clientId() {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class SignInRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(SignInRoutes.class);
 
-    /** RDP carries no longer name or password. */
+    /** The longest name or password that RDP carries. */
     private static final int LONGEST_TEXT = 255;
 
     private final SignInCookies cookies;

@@ -102,6 +102,19 @@ class OidcClientTest {
     }
 
     @Test
+    void aGuestWithTheNameOfAColleagueIsRefused() throws Exception {
+        assertRefused("sign-in.oidc.domains", claims -> claims.claim("preferred_username", "vera@corp.example"));
+        String yaml = provider.yaml() + "    domains: [corp.example]\n";
+        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+
+        for (String guest : List.of("vera@partner.example", "PARTNER\\vera", "vera@partner.example@corp.example")) {
+            assertRefused("sign-in.oidc.domains", claims -> claims.claim("preferred_username", guest));
+        }
+        provider.changeIdTokens(claims -> claims.claim("preferred_username", "vera@CORP.example"));
+        assertThat(signIn().name()).isEqualToIgnoringCase("vera@corp.example");
+    }
+
+    @Test
     void anAnswerCountsOnceAndOnlyInTheBrowserThatBegan() throws Exception {
         Start start = gateway.begin(BACK);
         Start other = gateway.begin(BACK);
