@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param scopes what the client asks for beside {@code openid}
  * @param domains those that a name may have; a name without one is always taken
  */
-public record OidcClientSettings(OidcSettings tokens, Optional<Path> secretFile, List<String> scopes, List<String> domains) {
+public record OidcClientSettings(
+        OidcSettings tokens, Optional<Path> secretFile, List<String> scopes, List<String> domains) {
 
     public OidcClientSettings {
         scopes = List.copyOf(scopes);
