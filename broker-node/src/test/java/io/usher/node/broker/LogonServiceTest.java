@@ -212,11 +212,16 @@ class LogonServiceTest {
         usual.forEach(root::detachAppender);
         root.addAppender(log);
         root.setLevel(Level.TRACE);
+        // Commands that ran in this JVM before have given it a level of its own.
+        Logger own = (Logger) LoggerFactory.getLogger("io.usher");
+        Level ownBefore = own.getLevel();
+        own.setLevel(Level.TRACE);
         String once;
         try {
             assertThat(check("otto", PASSWORD).getAccepted()).isTrue();
             once = prepare(session).getOneTimePassword();
         } finally {
+            own.setLevel(ownBefore);
             root.setLevel(before);
             root.detachAppender(log);
             usual.forEach(root::addAppender);
