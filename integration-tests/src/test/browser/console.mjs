@@ -144,12 +144,16 @@ async function theOverviewTellsHowFullTheSiteWas(page) {
 }
 
 async function everyPageFitsOnAPhone(page) {
-  await page.setViewportSize({ width: 360, height: 640 });
   const fits = async (name) => assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), name);
   for (const name of await page.getByRole("navigation").getByRole("link").allTextContents()) {
     await visit(page, name);
     await page.locator("nav [aria-current]", { hasText: name }).waitFor();
-    await fits(name);
+    for (const [width, colorScheme] of [[1280, "light"], [768, "dark"], [360, "light"]]) {
+      await page.setViewportSize({ width, height: 640 });
+      await page.emulateMedia({ colorScheme });
+      await fits(`${name} in ${width}`);
+      await page.screenshot({ path: `target/pictures/console-${name.toLowerCase()}-${width}.png` });
+    }
   }
   await search(page, "x".repeat(200));
   await page.getByText("No session, and no recent request").waitFor();

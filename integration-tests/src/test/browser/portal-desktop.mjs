@@ -30,7 +30,6 @@ async function work(page) {
     await open(page);
     assert.equal(await run(page, "alice", "id -un"), "alice");
     shell = await run(page, "alice", "echo $(hostname) $$");
-    await picture(page, "portal-desktop");
   });
   await step("the clipboard goes both ways", async () => {
     await page.evaluate(() => navigator.clipboard.writeText("Grüße aus dem Browser"));
@@ -42,8 +41,14 @@ async function work(page) {
   });
   await step("the desktop takes the size of the window", async () => {
     assert.equal(await desktopSize(page), "1280x760");
-    await page.setViewportSize({ width: 1000, height: 700 });
-    await until("it has another size", async () => await desktopSize(page) === "1000x660");
+    await picture(page, "portal-desktop-1280");
+    // The smallest window gets a larger desktop, scaled down.
+    for (const [width, height, size] of [[360, 760, "640x1280"], [768, 720, "768x680"], [1000, 700, "1000x660"]]) {
+      await page.setViewportSize({ width, height });
+      await until(`it has the size ${size}`, async () => await desktopSize(page) === size);
+      await awaitTerminal(page);
+      await picture(page, `portal-desktop-${width}`);
+    }
     await assertSameDesktop(page, shell);
   });
   await step("full screen, and the way back to the bar by keyboard", async () => {
