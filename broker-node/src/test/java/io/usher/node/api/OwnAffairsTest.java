@@ -282,7 +282,8 @@ class OwnAffairsTest {
                         .orElseThrow()
                         .getFieldViolations(0)
                         .getDescription())
-                .contains("must begin with one of [cn, email, dns, uri, ou, o, oidc, oidc-group, oidc-sub, user, group]");
+                .contains(
+                        "must begin with one of [cn, email, dns, uri, ou, o, oidc, oidc-group, oidc-sub, user, group]");
     }
 
     private RoleGrant grant(String identity, io.usher.proto.v1.Role role) {
