@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  * @param proportional PSS: divides a shared page among all processes that use it
  * @param anonymous the part that is in no file, and that the kernel cannot drop
  */
-record Footprint(long resident, long proportional, long anonymous) {
+public record Footprint(long resident, long proportional, long anonymous) {
 
     private static final int KIB_PER_MIB = 1024;
 
-    static Footprint of(Collection<Long> pids) {
+    public static Footprint of(Collection<Long> pids) {
         StringBuilder counts = new StringBuilder();
         for (long pid : pids) {
             try {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads the processor time of processes, as the Linux kernel counts it: in hundredths of a second. */
-final class ProcessorTime {
+public final class ProcessorTime {
 
     private static final long TICK_MILLIS = 10;
     /** Fields of {@code /proc/PID/stat}, counted from after the name: user time and system time. */
@@ -26,7 +26,7 @@ final class ProcessorTime {
      * Returns the sum for these processes since each was started, including their child processes: the kernel adds the
      * time of an ended process to its parent.
      */
-    static Duration of(Collection<Long> pids) {
+    public static Duration of(Collection<Long> pids) {
         return inTime(pids.stream().mapToLong(ProcessorTime::familyTicks).sum());
     }
 
@@ -34,7 +34,7 @@ final class ProcessorTime {
      * Returns the part that the just-in-time compilers of these JVMs used. On a machine with many processors a JVM ends
      * spare compiler threads, whose time is missing then.
      */
-    static Duration ofCompilers(Collection<Long> pids) {
+    public static Duration ofCompilers(Collection<Long> pids) {
         return inTime(pids.stream().mapToLong(ProcessorTime::compilerTicks).sum());
     }
 
