@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.StreamSupport;
 
 /**
@@ -61,6 +62,11 @@ public final class ConnectionThreads {
     /** Returns the event loop that the current thread runs, for later tasks; empty on any other thread. */
     public static Optional<Executor> current() {
         return CURRENT.get();
+    }
+
+    /** Returns a timer for brief tasks: the current event loop if there is one, since that wakes no other thread. */
+    public static ScheduledExecutorService timer() {
+        return current().map(ScheduledExecutorService.class::cast).orElseGet(ALL::next);
     }
 
     private static Optional<Executor> find() {

@@ -33,6 +33,7 @@ import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -215,11 +216,15 @@ class AccessMatrixTest {
         return server;
     }
 
-    /** Services that answer every call with nothing; health and reflection the server has itself. */
+    /**
+     * Services that answer every call with nothing; health, reflection and the stream of assignments the server has
+     * itself.
+     */
     private static List<BindableService> services() throws ReflectiveOperationException, IOException {
         List<BindableService> services = new ArrayList<>();
         for (ServiceDescriptor service : CompletenessTest.services()) {
-            if (service.getName().startsWith("usher.v1.")) {
+            if (service.getName().startsWith("usher.v1.")
+                    && !service.getName().equals(AssignmentServiceGrpc.SERVICE_NAME)) {
                 ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(service.getName());
                 service.getMethods()
                         .forEach(method -> builder.addMethod(plain(method.getFullMethodName()), answering()));

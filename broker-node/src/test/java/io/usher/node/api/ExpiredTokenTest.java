@@ -1,8 +1,10 @@
 package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -17,12 +19,15 @@ import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.access.BearerToken;
+import io.usher.node.api.call.Tickets;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.oidc.OidcTokens;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.WatchHostsRequest;
 import io.usher.proto.v1.WatchHostsResponse;
 import java.net.InetAddress;
@@ -44,7 +49,7 @@ import org.junit.jupiter.api.Test;
 class ExpiredTokenTest {
 
     private static final RoleTable TABLE =
-            RoleTable.EMPTY.with(new RoleGrant(new IdentityPattern("oidc:alice"), Role.AUDITOR, new LogPosition(1, 0)));
+            RoleTable.EMPTY.with(new RoleGrant(new IdentityPattern("oidc:alice"), Role.ADMIN, new LogPosition(1, 0)));
 
     private final ApiFixture api = new ApiFixture().furnish();
     private final FastClock clock = new FastClock();
@@ -85,7 +90,9 @@ class ExpiredTokenTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), 1 << 20),
                 new Health(),
                 new Authorization(() -> TABLE, List.of(), Optional.of(tokens)),
-                List.of(new HostGrpc(api.calls, api.watches)));
+                List.of(
+                        new HostGrpc(api.calls, api.watches),
+                        new SessionGrpc(api.calls, new Tickets(api.key, Runnable::run), api.watches)));
         channel = Grpc.newChannelBuilderForAddress("localhost", server.port(), InsecureChannelCredentials.create())
                 .build();
     }
@@ -121,11 +128,34 @@ class ExpiredTokenTest {
         assertThat(ended.message()).contains("the token that was shown at the beginning has expired");
     }
 
-    private Iterator<WatchHostsResponse> watch(String token) {
+    @Test
+    void endsAStreamOfAssignmentsBeforeItAssignsAnythingMore() throws Exception {
+        String token = issuer.token("alice");
+        await().ignoreExceptions().until(() -> tokens.holder(token).user().equals("alice"));
+        var stream = AssignmentServiceGrpc.newBlockingV2Stub(as(token))
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .streamAssignments();
+        stream.write(RevokedRoleTest.assignmentOf("alice"));
+        assertThat(stream.read().hasResponse()).isTrue();
+
+        clock.ahead = Duration.ofMinutes(7);
+        stream.write(RevokedRoleTest.assignmentOf("bob"));
+
+        assertThat(Errors.of(catchThrowable(stream::read)).code()).isEqualTo(Code.UNAUTHENTICATED);
+        assertThat(api.sessions()
+                        .listSessions(ListSessionsRequest.getDefaultInstance())
+                        .getSessionsCount())
+                .isOne();
+    }
+
+    private Channel as(String token) {
         Metadata headers = new Metadata();
         headers.put(BearerToken.AUTHORIZATION, "Bearer " + token);
-        return HostServiceGrpc.newBlockingStub(
-                        ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)))
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    private Iterator<WatchHostsResponse> watch(String token) {
+        return HostServiceGrpc.newBlockingStub(as(token))
                 .withDeadlineAfter(20, TimeUnit.SECONDS)
                 .watchHosts(WatchHostsRequest.getDefaultInstance());
     }

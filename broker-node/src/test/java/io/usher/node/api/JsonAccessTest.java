@@ -26,6 +26,7 @@ import io.usher.node.http.CallPort;
 import io.usher.node.http.CertificateHolders;
 import io.usher.node.http.StaticPages;
 import io.usher.node.pki.Purpose;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -155,6 +156,7 @@ class JsonAccessTest {
         List<BindableService> services = new ArrayList<>();
         CompletenessTest.services().stream()
                 .filter(service -> service.getName().startsWith("usher.v1."))
+                .filter(service -> !service.getName().equals(AssignmentServiceGrpc.SERVICE_NAME))
                 .forEach(service -> {
                     ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(service.getName());
                     service.getMethods().stream()

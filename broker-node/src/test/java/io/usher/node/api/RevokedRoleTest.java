@@ -14,6 +14,7 @@ import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.call.Tickets;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.ApiServerSettings.Tls;
@@ -23,9 +24,12 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.proto.v1.AgentServiceGrpc;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.StreamAssignmentsRequest;
 import io.usher.proto.v1.WatchHostsRequest;
 import io.usher.proto.v1.WatchHostsResponse;
 import java.io.IOException;
@@ -73,7 +77,10 @@ class RevokedRoleTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(tls), 1 << 20),
                 new Health(),
                 new Authorization(() -> table, List.of()),
-                List.of(new HostGrpc(api.calls, api.watches), api.agents));
+                List.of(
+                        new HostGrpc(api.calls, api.watches),
+                        api.agents,
+                        new SessionGrpc(api.calls, new Tickets(api.key, Runnable::run), api.watches)));
         channel = Grpc.newChannelBuilderForAddress(
                         "localhost",
                         server.port(),
@@ -120,6 +127,32 @@ class RevokedRoleTest {
         assertThat(denied.message())
                 .startsWith("HostService/WatchHosts needs one of these roles: admin or operator or auditor;"
                         + " found cn:h1 with no role");
+    }
+
+    @Test
+    void checksEachAssignmentOfAStreamByTheRolesOfThatMoment() throws Exception {
+        table = table.with(grant(Role.GATEWAY)).with(grant(Role.CLIENT));
+        var stream = AssignmentServiceGrpc.newBlockingV2Stub(channel)
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .streamAssignments();
+        stream.write(assignmentOf("alice"));
+        assertThat(stream.read().hasResponse()).isTrue();
+
+        table = table.without(grant(Role.GATEWAY));
+        stream.write(assignmentOf("bob"));
+        assertThat(stream.read().getError().getMessage()).contains("a client asks for its own user alone");
+        stream.write(assignmentOf("h1"));
+        assertThat(stream.read().hasResponse()).isTrue();
+
+        table = table.without(grant(Role.CLIENT));
+        stream.write(assignmentOf("h1"));
+        assertThat(Errors.of(catchThrowable(stream::read)).code()).isEqualTo(Code.PERMISSION_DENIED);
+    }
+
+    static StreamAssignmentsRequest assignmentOf(String user) {
+        return StreamAssignmentsRequest.newBuilder()
+                .setRequest(AssignSessionRequest.newBuilder().setUser(user).setResource("resources/desk"))
+                .build();
     }
 
     @Test

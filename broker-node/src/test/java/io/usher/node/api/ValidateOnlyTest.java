@@ -51,6 +51,7 @@ class ValidateOnlyTest {
     /** Calls that do more than read, and why they cannot be tried. */
     private static final Map<String, String> EXCEPTIONS = Map.ofEntries(
             Map.entry("AssignSession", "WhatIfService tells more of it: who would be sent where"),
+            Map.entry("StreamAssignments", "it carries calls of AssignSession"),
             Map.entry("Connect", "agents report what is so"),
             Map.entry("AddBroker", "it is sent the log first, for minutes; ListWaitingBrokers tells who can be added"),
             Map.entry("PromoteBroker", "whether the lead can be handed over shows when it is"),

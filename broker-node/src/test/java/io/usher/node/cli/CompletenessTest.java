@@ -190,6 +190,7 @@ class CompletenessTest {
                 .collect(Collectors.toSet());
         services.add(AgentServiceGrpc.SERVICE_NAME.replace("usher.v1.", ""));
         services.add("LogonService");
+        services.add("AssignmentService");
 
         assertThat(services).isEqualTo(servicesOfThePackage());
     }

@@ -5,6 +5,7 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.usher.core.model.security.Role;
 import io.usher.proto.v1.ActionServiceGrpc;
 import io.usher.proto.v1.AgentServiceGrpc;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.BindingServiceGrpc;
@@ -162,6 +163,7 @@ public final class AccessTable {
 
     private static void sessions() {
         rows(SessionServiceGrpc.SERVICE_NAME, USERS, "AssignSession");
+        rows(AssignmentServiceGrpc.SERVICE_NAME, USERS, "StreamAssignments");
         rows(SessionServiceGrpc.SERVICE_NAME, READERS, "WatchSessions");
         rows(SessionServiceGrpc.SERVICE_NAME, READERS_FOR_ANYBODY, "GetSession", "ListSessions");
         rows(SessionServiceGrpc.SERVICE_NAME, OPERATORS, "DisconnectSession", "EndSession");

@@ -1,6 +1,7 @@
 package io.usher.node.api.server;
 
 import io.usher.proto.v1.AgentServiceGrpc;
+import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
 import java.time.Duration;
 
@@ -29,6 +30,12 @@ public final class ServerLimits {
      * answer the client does not read.
      */
     public static final int CALLS_PER_CONNECTION = 1_024;
+
+    /** Streams of assignments of one site: one for each gateway and portal. Clients beyond that make unary calls. */
+    static final int ASSIGNMENT_STREAMS = 512;
+
+    /** Requests of such a stream that are under way or whose response is not read: some 100 KB. */
+    static final int ASSIGNMENTS_PER_STREAM = 256;
 
     /**
      * Resets that a client may send in the window. All calls of a full connection may time out at once, legitimately,
@@ -80,6 +87,10 @@ public final class ServerLimits {
     static int messageBytes(String method) {
         if (method.startsWith(AgentServiceGrpc.SERVICE_NAME + "/")) {
             return Integer.MAX_VALUE;
+        }
+        if (method.startsWith(AssignmentServiceGrpc.SERVICE_NAME + "/")) {
+            // A request that is slightly too large is refused alone, as a unary call, and the stream goes on.
+            return 2 * CLIENT_MESSAGE_BYTES;
         }
         return method.startsWith(SettingsServiceGrpc.SERVICE_NAME + "/")
                 ? SETTINGS_MESSAGE_BYTES

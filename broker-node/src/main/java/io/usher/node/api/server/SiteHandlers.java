@@ -6,6 +6,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.usher.proto.v1.SessionServiceGrpc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,8 @@ final class SiteHandlers {
     private final SiteServices of;
     private final InFlightLimit calls;
     private final CallMetrics metrics = new CallMetrics();
+    private final AssignmentStreams streams = new AssignmentStreams(
+            () -> named(SessionServiceGrpc.getAssignSessionMethod().getFullMethodName()));
     private final List<ServerServiceDefinition> services;
     private final Map<String, ServerMethodDefinition<?, ?>> named;
     private final Map<String, ServerMethodDefinition<?, ?>> unnamed;
@@ -33,6 +36,7 @@ final class SiteHandlers {
         this.of = of;
         this.calls = new InFlightLimit(calls);
         List<BindableService> own = new ArrayList<>(of.services());
+        own.add(streams);
         own.add(of.health().service());
         own.add(ProtoReflectionServiceV1.newInstance());
         services = guarded(own);
@@ -79,6 +83,7 @@ final class SiteHandlers {
 
     void leave() {
         leaving = true;
+        streams.stop();
     }
 
     private List<ServerServiceDefinition> guarded(List<BindableService> services) {

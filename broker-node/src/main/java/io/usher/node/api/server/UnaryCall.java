@@ -8,9 +8,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.protobuf.StatusProto;
+import io.usher.node.api.call.CallLog;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.server.UnaryDispatcher.Answer;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import java.util.concurrent.CompletionStage;
 
 /** One unary call without a transport of gRPC. Its handler gets the same events in the same order. Thread-safe. */
 final class UnaryCall<Q, R> extends ServerCall<Q, R> {
+
+    private static final CallLog CALL_LOG = new CallLog();
 
     private final MethodDescriptor<Q, R> method;
     private final Attributes attributes;
@@ -34,18 +38,33 @@ final class UnaryCall<Q, R> extends ServerCall<Q, R> {
     private volatile Optional<R> message = Optional.empty();
     private volatile boolean cancelled;
 
-    /** @param context context of the call; has its deadline, and ends with it */
-    UnaryCall(MethodDescriptor<Q, R> method, Attributes attributes, CancellableContext context) {
+    private UnaryCall(MethodDescriptor<Q, R> method, Attributes attributes, CancellableContext context) {
         this.method = method;
         this.attributes =
                 attributes.toBuilder().set(CallMetrics.END, this::code).build();
         this.context = context;
     }
 
-    /** Starts the call, and delivers the message unless the call was refused meanwhile. */
-    void begin(ServerCallHandler<Q, R> start, Metadata headers, UnaryDispatcher.Body body) {
+    /**
+     * Starts a call. The answer never completes exceptionally, and may come on any thread.
+     *
+     * @param context context of the call; has its deadline, and ends with it
+     */
+    static <Q, R> CompletionStage<Answer> start(
+            ServerMethodDefinition<Q, R> method,
+            Attributes connection,
+            CancellableContext context,
+            Metadata headers,
+            UnaryDispatcher.Body body) {
+        UnaryCall<Q, R> call = new UnaryCall<>(method.getMethodDescriptor(), connection, context);
+        call.begin(method.getServerCallHandler(), headers, body);
+        return call.answer;
+    }
+
+    /** Delivers the message unless the call was refused meanwhile. */
+    private void begin(ServerCallHandler<Q, R> start, Metadata headers, UnaryDispatcher.Body body) {
         tell(() -> {
-            handler = start.startCall(this, headers);
+            handler = CALL_LOG.interceptCall(this, headers, start);
             context.addListener(ended -> expire(), Runnable::run);
             if (!answer.isDone()) {
                 Q request = request(body);
@@ -53,10 +72,6 @@ final class UnaryCall<Q, R> extends ServerCall<Q, R> {
                 handler.onHalfClose();
             }
         });
-    }
-
-    CompletionStage<Answer> answer() {
-        return answer;
     }
 
     @SuppressWarnings("unchecked") // Of the kind that was asked for.

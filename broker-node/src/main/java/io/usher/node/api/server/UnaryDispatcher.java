@@ -9,9 +9,10 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.usher.node.api.access.BearerToken;
-import io.usher.node.api.call.CallLog;
+import io.usher.node.api.error.StatusMapping;
 import io.usher.node.wire.SiteHeader;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -31,7 +32,6 @@ public final class UnaryDispatcher {
 
     private final SiteRoutes routes;
     private final boolean isSecured;
-    private final CallLog log = new CallLog();
 
     /**
      * The connection of a call.
@@ -77,7 +77,13 @@ public final class UnaryDispatcher {
         record Done(Message message) implements Answer {}
 
         /** The call failed, with the same code, message and details as over gRPC. */
-        record Failed(com.google.rpc.Status status) implements Answer {}
+        record Failed(com.google.rpc.Status status) implements Answer {
+
+            static Failed of(RuntimeException failure) {
+                StatusRuntimeException told = StatusMapping.toStatus(failure);
+                return new Failed(StatusProto.fromStatusAndTrailers(told.getStatus(), told.getTrailers()));
+            }
+        }
     }
 
     UnaryDispatcher(SiteRoutes routes, boolean isSecured) {
@@ -101,24 +107,13 @@ public final class UnaryDispatcher {
             return refused("there is no call " + request.method());
         }
         return method.getMethodDescriptor().getType() == MethodType.UNARY
-                ? start(method, request, body)
+                ? UnaryCall.start(method, attributes(request.connection()), context(request), headers(request), body)
                 : refused(request.method() + " is a stream, which needs gRPC");
     }
 
     private static CompletionStage<Answer> refused(String why) {
-        Status status = Status.UNIMPLEMENTED.withDescription(why);
         return CompletableFuture.completedFuture(
-                new Answer.Failed(StatusProto.fromStatusAndTrailers(status, new Metadata())));
-    }
-
-    private <Q, R> CompletionStage<Answer> start(ServerMethodDefinition<Q, R> method, Request request, Body body) {
-        UnaryCall<Q, R> call =
-                new UnaryCall<>(method.getMethodDescriptor(), attributes(request.connection()), context(request));
-        call.begin(
-                (logged, headers) -> log.interceptCall(logged, headers, method.getServerCallHandler()),
-                headers(request),
-                body);
-        return call.answer();
+                Answer.Failed.of(Status.UNIMPLEMENTED.withDescription(why).asRuntimeException()));
     }
 
     private static Attributes attributes(Connection connection) {
