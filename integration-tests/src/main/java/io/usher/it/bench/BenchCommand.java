@@ -1,5 +1,7 @@
 package io.usher.it.bench;
 
+import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,14 +31,23 @@ public final class BenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--quick", description = "A few minutes: shows whether anything is broken, not figures.")
+    @Option(names = "--quick", description = "A minute or two: shows whether anything is broken, not figures.")
     private boolean quick;
 
     @Option(names = "--rounds", description = "How often everything is measured in turn.")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--kills", description = "How often the primary is killed.")
-    private Optional<Integer> kills = Optional.empty();
+    @Option(names = "--kills", description = "How often the primary is killed after the last round. Default: never.")
+    private int kills;
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Load on each site before the first round.")
+    private Optional<Integer> warmUp = Optional.empty();
+
+    @Option(
+            names = "--beside",
+            paramLabel = "DIR",
+            description = "Another installation of Usher, the folder with bin and lib, as one more peer.")
+    private Optional<Path> beside = Optional.empty();
 
     @Option(names = "--no-etcd", description = "Leaves etcd out, even where it is installed.")
     private boolean withoutEtcd;
@@ -58,8 +69,8 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Nothing but memory and processor time of an idle site. Default: ${FALLBACK-VALUE} minutes.")
     private Optional<Integer> idle = Optional.empty();
 
-    @Option(names = "--heap", defaultValue = "2g", description = "Heap of each broker. Default: ${DEFAULT-VALUE}.")
-    private String heap = "2g";
+    @Option(names = "--heap", description = "A fixed heap for each broker. Default: as 'usher server' has it.")
+    private Optional<String> heap = Optional.empty();
 
     @Option(names = "--out", required = true, description = "Folder for the figures and the brokers' data.")
     private Path out = Path.of("");
@@ -71,8 +82,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        steady.ifPresent(minutes -> requireMinutes("--steady", minutes));
-        idle.ifPresent(minutes -> requireMinutes("--idle", minutes));
+        steady.ifPresent(minutes -> requirePositive("--steady", minutes));
+        idle.ifPresent(minutes -> requirePositive("--idle", minutes));
+        rounds.ifPresent(count -> requirePositive("--rounds", count));
+        warmUp.ifPresent(seconds -> requirePositive("--warm-up", seconds));
         if (steady.isPresent() && idle.isPresent()) {
             throw new ParameterException(spec.commandLine(), "expected --steady or --idle, found both");
         }
@@ -84,9 +97,11 @@ public final class BenchCommand implements Callable<Integer> {
         if (steady.isPresent()) {
             return holdOn(Duration.ofMinutes(steady.get()), folder);
         }
-        BenchPlan plan = quick ? BenchPlan.QUICK : BenchPlan.FULL;
-        plan = rounds.map(plan::withRounds).orElse(plan);
-        plan = kills.map(plan::withKills).orElse(plan);
+        BenchPlan usual = quick ? BenchPlan.QUICK : BenchPlan.FULL;
+        BenchPlan plan = new BenchPlan(
+                rounds.orElse(usual.rounds()),
+                warmUp.map(Duration::ofSeconds).orElse(usual.warmUp()),
+                usual.measured());
         BenchReport report = measure(plan, folder);
         System.out.println();
         System.out.print(report.table());
@@ -94,14 +109,23 @@ public final class BenchCommand implements Callable<Integer> {
         return report.isWithoutFailures() ? 0 : 1;
     }
 
-    private void requireMinutes(String option, int minutes) {
-        if (minutes < 1) {
-            throw new ParameterException(spec.commandLine(), option + " must be 1 minute or more, found " + minutes);
+    private void requirePositive(String option, int value) {
+        if (value < 1) {
+            throw new ParameterException(spec.commandLine(), option + " must be 1 or more, found " + value);
+        }
+    }
+
+    private Installation installation(Path home) {
+        try {
+            return new Installation(
+                    home.toAbsolutePath(), Installation.ofThisBuild().java());
+        } catch (IllegalStateException e) {
+            throw new ParameterException(spec.commandLine(), "--beside: " + e.getMessage(), e);
         }
     }
 
     private int holdOn(Duration time, Path folder) throws InterruptedException {
-        try (UsherSite site = UsherSite.start(folder.resolve("usher"), heap)) {
+        try (UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), heap)) {
             SteadyLoad.Result result = new SteadyLoad(site, BenchCommand::say).run(time);
             System.out.print(result.text());
             return result.isWithoutFault() ? 0 : 1;
@@ -115,16 +139,17 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private BenchReport measure(BenchPlan plan, Path folder) throws IOException, InterruptedException {
-        List<BenchSample> samples;
-        BenchReport.Machine machine;
-        try (UsherSite site = UsherSite.start(folder.resolve("usher"), heap)) {
-            try (Peers peers = Peers.start(folder, !withoutEtcd, !withoutPostgres, BenchCommand::say)) {
-                machine = BenchReport.Machine.thisOne(peers.versions());
-                samples = new LoadBench(site, peers, plan, BenchCommand::say).run();
-            }
+        Optional<UsherSite> other = beside.map(this::installation)
+                .map(home -> UsherSite.start(TestCluster.aCluster().from(home), folder.resolve("beside"), heap));
+        try (Peers peers = Peers.start(folder, !withoutEtcd, !withoutPostgres, other, BenchCommand::say);
+                UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), heap)) {
+            List<BenchRow> rows = BenchRow.all(site, peers);
+            double compiling = new WarmUp(rows, BenchCommand::say).run(plan.warmUp());
+            BenchReport.Machine machine = BenchReport.Machine.thisOne(peers.versions(), compiling);
+            List<BenchSample> samples = new LoadBench(rows, plan, BenchCommand::say).run();
             // If the site does not recover from a kill, the figures measured before must not be lost.
             kept(new BenchReport(machine, samples, List.of()), folder);
-            List<Pause> pauses = new FailoverBench(site).run(plan.kills(), BenchCommand::say);
+            List<Pause> pauses = new FailoverBench(site).run(kills, BenchCommand::say);
             return kept(new BenchReport(machine, samples, pauses), folder);
         }
     }

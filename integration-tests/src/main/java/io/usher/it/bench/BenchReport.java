@@ -19,19 +19,21 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
      *
      * @param processors processors of the machine
      * @param peers the other systems, with their versions
+     * @param compiling percentage of the JVMs' processor time that their compilers took at the end of the warm-up
      */
-    record Machine(String system, String java, int processors, List<String> peers) {
+    record Machine(String system, String java, int processors, List<String> peers, double compiling) {
 
         Machine {
             peers = List.copyOf(peers);
         }
 
-        static Machine thisOne(List<String> peers) {
+        static Machine thisOne(List<String> peers, double compiling) {
             return new Machine(
                     System.getProperty("os.name") + " " + System.getProperty("os.version"),
                     System.getProperty("java.vm.name") + " " + Runtime.version(),
                     Runtime.getRuntime().availableProcessors(),
-                    peers);
+                    peers,
+                    compiling);
         }
     }
 
@@ -47,14 +49,15 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
                 processors. %s, %s%s.
                 Medians over the rounds, in brackets from where to where; ratios are of measurements of one round. The
                 echo is the gRPC health check of the primary; assignments, reads and echo go to the primary, puts (100
-                bytes) to the leader of etcd. A database assignment is one statement: lock the host with the fewest
-                sessions, seat the user, commit.
+                bytes) to the leader of etcd. PostgreSQL seats a user in one statement over 8 connections, or
+                batched up to 64 over 2. Compilers took %d %% of the JVMs' time at the end of the warm-up.
 
                 """.formatted(
                         machine.processors(),
                         machine.system(),
                         machine.java(),
-                        machine.peers().stream().map(peer -> ", " + peer).collect(Collectors.joining())));
+                        machine.peers().stream().map(peer -> ", " + peer).collect(Collectors.joining()),
+                        Math.round(machine.compiling())));
         line(text, "what", "in flight", "per second", "p50 ms", "p99 ms", "p99.9 ms", "CPU us");
         for (Subject subject : Subject.values()) {
             samples.stream()
@@ -71,7 +74,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
     private void row(StringBuilder text, Subject subject, int inFlight) {
         line(
                 text,
-                subject.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                subject.title(),
                 inFlight == 0 ? "-" : Integer.toString(inFlight),
                 spread(subject, inFlight, sample -> sample.measured().rate()).text(0),
                 spread(subject, inFlight, sample -> sample.measured().millis(50))
@@ -84,7 +87,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
     }
 
     private static void line(StringBuilder text, String... cells) {
-        int[] widths = {24, 11, 28, 24, 26, 28, 16};
+        int[] widths = {25, 11, 28, 24, 26, 28, 16};
         IntStream.range(0, cells.length)
                 .forEach(i -> text.append(String.format(Locale.ROOT, "%-" + widths[i] + "s", cells[i])));
         int end = text.length();
@@ -96,14 +99,22 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
     }
 
     private void ratios(StringBuilder text) {
-        text.append('\n');
-        Ratio.ALL.stream()
-                .filter(ratio -> ratio.isMeasured(samples))
-                .forEach(ratio -> text.append(String.format(
-                        Locale.ROOT,
-                        "%-82s %s%n",
-                        ratio.description(),
-                        ratio.spread(samples).text(2))));
+        String row = "%-50s%-22s%-22s%s";
+        text.append('\n')
+                .append(row.formatted(
+                        "ratio, at 256 in flight unless it says otherwise", "measured", "by processor time", "goal"))
+                .append('\n');
+        for (Ratio ratio : Ratio.ALL) {
+            if (ratio.isMeasured(samples)) {
+                String measured = ratio.spread(samples).text(2);
+                String byTime = ratio.byProcessorTime()
+                        .map(other -> other.spread(samples).text(2))
+                        .orElse("-");
+                text.append(row.formatted(ratio.description(), measured, byTime, ratio.verdict(samples))
+                                .stripTrailing())
+                        .append('\n');
+            }
+        }
     }
 
     private void pauses(StringBuilder text) {
@@ -118,7 +129,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
         text.append(String.format(
                 Locale.ROOT,
                 "P1  pause after SIGKILL of the primary, %d kills: p50 %.0f ms, p99 %.0f ms, worst %.0f ms"
-                        + " (first 800 / 1500); probes never answered: %d%n",
+                        + "; probes never answered: %d%n",
                 millis.size(),
                 Spread.of(millis).median(),
                 millis.get((int) Math.ceil(millis.size() * 0.99) - 1),
@@ -136,6 +147,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
         report.put("system", machine.system());
         report.put("java", machine.java());
         report.put("processors", machine.processors());
+        report.put("compiling_percent", machine.compiling());
         ArrayNode peers = report.putArray("peers");
         machine.peers().forEach(peers::add);
         ArrayNode all = report.putArray("samples");

@@ -10,6 +10,7 @@ import io.usher.it.cluster.Waiting;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,17 +18,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three etcd processes on loopback with their own real disks and default settings, for comparison. */
-final class EtcdCluster implements AutoCloseable {
+final class EtcdCluster implements Servers, AutoCloseable {
 
     private static final int SIZE = 3;
+    private static final int VALUE_BYTES = 100;
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     private final List<OsProcess> members = new ArrayList<>();
     private final List<String> addresses = new ArrayList<>();
+    private final AtomicLong keys = new AtomicLong();
 
     private EtcdCluster() {}
 
@@ -42,7 +46,7 @@ final class EtcdCluster implements AutoCloseable {
             Process process = new ProcessBuilder("etcd", "--version")
                     .redirectErrorStream(true)
                     .start();
-            String text = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return text.lines()
                     .filter(line -> line.startsWith("etcd Version:"))
                     .map(line ->
@@ -90,14 +94,26 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     /** host:port of the member that leads. */
-    String awaitLeader() {
+    private String awaitLeader() {
         return Waiting.forValue(
                 "an etcd that leads",
                 START_LIMIT,
                 () -> addresses.stream().filter(EtcdCluster::leads).findFirst());
     }
 
-    List<Long> pids() {
+    /** Returns a target for puts of new keys. */
+    Target puts(int inFlight) {
+        byte[] value = new byte[VALUE_BYTES];
+        return new GrpcTarget<>(
+                awaitLeader(),
+                inFlight,
+                EtcdMessages.put(),
+                () -> EtcdMessages.putRequest(
+                        ("user-" + keys.incrementAndGet()).getBytes(StandardCharsets.UTF_8), value));
+    }
+
+    @Override
+    public List<Long> pids() {
         return members.stream().map(OsProcess::pid).toList();
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param <Q> request
  * @param <A> response
  */
-final class GrpcTarget<Q, A> implements Target, AutoCloseable {
+final class GrpcTarget<Q, A> implements Target {
 
     private static final int CALLS_PER_CONNECTION = 64;
     private static final long DEADLINE_SECONDS = 10;

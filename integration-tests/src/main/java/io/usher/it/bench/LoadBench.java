@@ -1,179 +1,82 @@
 package io.usher.it.bench;
 
-import io.usher.it.bench.BenchSample.Subject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Measures rates and latencies of the site, of a plain gRPC echo on it, and of etcd and PostgreSQL, in turn. */
+/** Measures rates, latencies and processor time of all rows in turn, round after round. */
 final class LoadBench {
 
-    private static final int ETCD_VALUE_BYTES = 100;
+    /** Allowance for what precedes and follows a measurement. */
+    private static final Duration CONNECTING = Duration.ofMillis(500);
 
-    private final UsherSite site;
-    private final Peers peers;
+    private final List<BenchRow> rows;
     private final BenchPlan plan;
     private final Consumer<String> progress;
     private final List<BenchSample> samples = new ArrayList<>();
-    private final AtomicLong etcdKeys = new AtomicLong();
-    private final AtomicLong databaseUsers = new AtomicLong();
 
-    LoadBench(UsherSite site, Peers peers, BenchPlan plan, Consumer<String> progress) {
-        this.site = site;
-        this.peers = peers;
+    LoadBench(List<BenchRow> rows, BenchPlan plan, Consumer<String> progress) {
+        this.rows = rows;
         this.plan = plan;
         this.progress = progress;
     }
 
-    /** Runs all rounds. */
+    /** Runs all rounds, every second one backwards, so that no system always follows the same other one. */
     List<BenchSample> run() throws InterruptedException {
-        warmUp();
+        List<BenchRow> order = new ArrayList<>(rows);
+        Duration perRow = plan.measured().plus(BenchPlan.LEAD_IN).plus(CONNECTING);
         for (int round = 1; round <= plan.rounds(); round++) {
-            for (int inFlight : plan.inFlight()) {
-                echo(round, inFlight);
-                if (inFlight == BenchPlan.USUAL_IN_FLIGHT) {
-                    // Measured next to the system that it is compared with, since the speed of a machine changes within
-                    // a minute.
-                    reads(round);
-                }
-                assignments(round, inFlight);
-                etcdPuts(round, inFlight);
-                databaseAssignments(round, inFlight);
+            rows.stream().map(BenchRow::servers).distinct().forEach(Servers::awaitRest);
+            long end = System.nanoTime() + perRow.toNanos() * rows.size();
+            for (BenchRow row : order) {
+                row.servers().putOffWork(Duration.ofNanos(end - System.nanoTime()));
+                keep(measure(row, round));
             }
+            Collections.reverse(order);
         }
-        halfPeak();
         return List.copyOf(samples);
     }
 
-    /** Every kind of call has some code of its own to compile; assignments have most of it. */
-    private void warmUp() throws InterruptedException {
-        try (var target = site.assignments(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
-            new WarmUp(site.pids(), plan.longestWarmUp(), progress).run(target, BenchPlan.USUAL_IN_FLIGHT);
-        }
-        try (var target = site.reads(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
-            new WarmUp(site.pids(), plan.longestWarmUp().dividedBy(5), progress).run(target, BenchPlan.USUAL_IN_FLIGHT);
-        }
-        try (var target = UsherSite.echo(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
-            new WarmUp(site.pids(), plan.longestWarmUp().dividedBy(10), progress)
-                    .run(target, BenchPlan.USUAL_IN_FLIGHT);
-        }
-    }
-
-    private void echo(int round, int inFlight) throws InterruptedException {
-        try (var target = UsherSite.echo(site.primary(), inFlight)) {
-            take(Subject.ECHO, round, inFlight, target, site.pids());
+    private BenchSample measure(BenchRow row, int round) throws InterruptedException {
+        Optional<Double> peak = row.subject()
+                .peak()
+                .map(full -> Figure.rate(full, row.inFlight()).spread(samples).median());
+        try (Target target = row.connect()) {
+            List<Long> pids = row.servers().pids();
+            Duration before = ProcessorTime.of(pids);
+            Measured measured = peak.isPresent()
+                    ? OpenLoop.run(target, peak.get() / 2, plan.meter())
+                    : ClosedLoop.run(target, row.inFlight(), plan.meter());
+            Duration used = inMeasuredTime(ProcessorTime.of(pids).minus(before));
+            return new BenchSample(row.subject(), peak.isPresent() ? 0 : row.inFlight(), round, measured, used);
         }
     }
 
-    private void assignments(int round, int inFlight) throws InterruptedException {
-        site.awaitNoSessions();
-        try (var target = site.assignments(site.primary(), inFlight)) {
-            take(Subject.ASSIGNMENT, round, inFlight, target, site.pids());
-        }
-        site.awaitNoSessions();
-    }
-
-    private void reads(int round) throws InterruptedException {
-        try (var target = site.reads(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
-            take(Subject.READ, round, BenchPlan.USUAL_IN_FLIGHT, target, site.pids());
-        }
-        site.awaitNoSessions();
-    }
-
-    private void etcdPuts(int round, int inFlight) throws InterruptedException {
-        if (peers.etcd().isEmpty()) {
-            return;
-        }
-        EtcdCluster etcd = peers.etcd().get();
-        try (var target = etcdPuts(etcd, inFlight)) {
-            take(Subject.ETCD_PUT, round, inFlight, target, etcd.pids());
-        }
-    }
-
-    private GrpcTarget<byte[], byte[]> etcdPuts(EtcdCluster etcd, int inFlight) {
-        byte[] value = new byte[ETCD_VALUE_BYTES];
-        return new GrpcTarget<>(
-                etcd.awaitLeader(),
-                inFlight,
-                EtcdMessages.put(),
-                () -> EtcdMessages.putRequest(
-                        ("user-" + etcdKeys.incrementAndGet()).getBytes(StandardCharsets.UTF_8), value));
-    }
-
-    private void databaseAssignments(int round, int inFlight) throws InterruptedException {
-        if (peers.postgres().isEmpty()) {
-            return;
-        }
-        PostgresServer server = peers.postgres().get();
-        try (var target = new PostgresBroker(server, databaseUsers)) {
-            take(Subject.DATABASE_ASSIGNMENT, round, inFlight, target, server.pids());
-        }
-    }
-
-    /** Latency when the servers are busy but not saturated. */
-    private void halfPeak() throws InterruptedException {
-        for (int round = 1; round <= plan.rounds(); round++) {
-            site.awaitNoSessions();
-            try (var target = site.assignments(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
-                takeAtHalfPeak(Subject.ASSIGNMENT_AT_HALF_PEAK, Subject.ASSIGNMENT, round, target, site.pids());
-            }
-            site.awaitNoSessions();
-            if (peers.etcd().isPresent()) {
-                EtcdCluster etcd = peers.etcd().get();
-                try (var target = etcdPuts(etcd, BenchPlan.USUAL_IN_FLIGHT)) {
-                    takeAtHalfPeak(Subject.ETCD_PUT_AT_HALF_PEAK, Subject.ETCD_PUT, round, target, etcd.pids());
-                }
-            }
-        }
-    }
-
-    private void takeAtHalfPeak(Subject subject, Subject full, int round, Target target, Collection<Long> pids)
-            throws InterruptedException {
-        double peak =
-                Figure.rate(full, BenchPlan.USUAL_IN_FLIGHT).spread(samples).median();
-        Duration before = ProcessorTime.of(pids);
-        Measured measured = OpenLoop.run(target, peak / 2, plan.meter());
-        keep(new BenchSample(subject, 0, round, measured, inMeasuredTime(since(before, pids))));
-    }
-
-    private void take(Subject subject, int round, int inFlight, Target target, Collection<Long> pids)
-            throws InterruptedException {
-        Meter meter = plan.meter();
-        Duration before = ProcessorTime.of(pids);
-        Measured measured = ClosedLoop.run(target, inFlight, meter);
-        keep(new BenchSample(subject, inFlight, round, measured, inMeasuredTime(since(before, pids))));
-    }
-
-    /** The warm-up before each measurement uses processor time as well, at the same rate. */
+    /** The lead-in of each measurement uses processor time as well, at the same rate. */
     private Duration inMeasuredTime(Duration used) {
         double share = plan.measured().toNanos()
-                / (double) plan.measured().plus(plan.warmUp()).toNanos();
+                / (double) plan.measured().plus(BenchPlan.LEAD_IN).toNanos();
         return Duration.ofNanos((long) (used.toNanos() * share));
-    }
-
-    private static Duration since(Duration before, Collection<Long> pids) {
-        return ProcessorTime.of(pids).minus(before);
     }
 
     private void keep(BenchSample sample) {
         samples.add(sample);
+        Measured measured = sample.measured();
         progress.accept(String.format(
-                java.util.Locale.ROOT,
-                "round %d of %d: %s, %d in flight: %,.0f/s, p50 %.2f ms, p99 %.2f ms%s",
+                Locale.ROOT,
+                "round %d of %d: %s%s: %,.0f/s, p50 %.2f ms, p99 %.2f ms, %.0f us of processor time%s",
                 sample.round(),
                 plan.rounds(),
-                sample.subject(),
-                sample.inFlight(),
-                sample.measured().rate(),
-                sample.measured().millis(50),
-                sample.measured().millis(99),
-                sample.measured().failed() == 0
-                        ? ""
-                        : ", " + sample.measured().failed() + " FAILED: "
-                                + sample.measured().firstFailure()));
+                sample.subject().title(),
+                sample.inFlight() == 0 ? "" : ", " + sample.inFlight() + " in flight",
+                measured.rate(),
+                measured.millis(50),
+                measured.millis(99),
+                sample.processorMicrosPerCall(),
+                measured.failed() == 0 ? "" : ", " + measured.failed() + " FAILED: " + measured.firstFailure()));
     }
 }

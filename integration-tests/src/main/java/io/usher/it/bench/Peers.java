@@ -12,18 +12,26 @@ import java.util.stream.Stream;
  *
  * @param etcd empty where it is not installed or left out
  * @param postgres empty where it is not installed or left out
+ * @param beside a site of another installation of Usher
  */
-record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres) implements AutoCloseable {
+record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres, Optional<UsherSite> beside)
+        implements AutoCloseable {
 
     /** Starts the systems that are installed on this machine. */
-    static Peers start(Path folder, boolean withEtcd, boolean withPostgres, Consumer<String> progress) {
+    static Peers start(
+            Path folder,
+            boolean withEtcd,
+            boolean withPostgres,
+            Optional<UsherSite> beside,
+            Consumer<String> progress) {
         return new Peers(
                 isThere("etcd", withEtcd, EtcdCluster.isInstalled(), progress)
                         ? Optional.of(EtcdCluster.start(folder.resolve("etcd")))
                         : Optional.empty(),
                 isThere("PostgreSQL", withPostgres, PostgresServer.isInstalled(), progress)
                         ? Optional.of(PostgresServer.start(folder.resolve("postgres.log")))
-                        : Optional.empty());
+                        : Optional.empty(),
+                beside);
     }
 
     private static boolean isThere(String name, boolean wanted, boolean installed, Consumer<String> progress) {
@@ -46,5 +54,6 @@ record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres) impl
     public void close() {
         etcd.ifPresent(EtcdCluster::close);
         postgres.ifPresent(PostgresServer::close);
+        beside.ifPresent(UsherSite::close);
     }
 }

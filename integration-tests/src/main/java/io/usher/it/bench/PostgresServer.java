@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * One PostgreSQL server on loopback with its own real disk, for comparison with brokers that keep their sessions in a
  * database. It commits synchronously and has default settings otherwise.
  */
-final class PostgresServer implements AutoCloseable {
+final class PostgresServer implements Servers, AutoCloseable {
 
     private static final Path PACKAGED = Path.of("/usr/lib/postgresql");
     private static final String OWNER = "postgres";
@@ -91,7 +91,8 @@ final class PostgresServer implements AutoCloseable {
     }
 
     /** Process id of the server, which starts others: one for each connection, and helpers that come and go. */
-    List<Long> pids() {
+    @Override
+    public List<Long> pids() {
         return List.of(process.pid());
     }
 

@@ -1,6 +1,11 @@
 package io.usher.it.bench;
 
 import static io.usher.it.bench.BenchPlan.USUAL_IN_FLIGHT;
+import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT;
+import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT_AT_HALF_PEAK;
+import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT_BESIDE;
+import static io.usher.it.bench.BenchSample.Subject.ETCD_PUT;
+import static io.usher.it.bench.BenchSample.Subject.ETCD_PUT_AT_HALF_PEAK;
 import static io.usher.it.bench.Figure.latency;
 import static io.usher.it.bench.Figure.processorTime;
 import static io.usher.it.bench.Figure.rate;
@@ -9,44 +14,85 @@ import io.usher.it.bench.BenchSample.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
-/** The ratio of two figures of the same round, in which the effects of a busy or slow machine cancel out. */
-record Ratio(String description, Figure upper, Figure lower) {
+/**
+ * The ratio of two figures of the same round, in which the effects of a busy or slow machine cancel out.
+ *
+ * @param moreIsBetter true for rates, false for times
+ * @param goal empty for a ratio that is only given for comparison
+ */
+record Ratio(String description, Figure upper, Figure lower, boolean moreIsBetter, OptionalDouble goal) {
 
     /** In the order and with the names of the performance targets. */
     static final List<Ratio> ALL = List.of(
-            new Ratio(
-                    "S1  assignments over etcd puts, 256 in flight (first 2, goal 5)",
-                    rate(Subject.ASSIGNMENT, USUAL_IN_FLIGHT),
-                    rate(Subject.ETCD_PUT, USUAL_IN_FLIGHT)),
-            new Ratio(
-                    "S2  assignments over transactions of PostgreSQL, 256 in flight (first 5, goal 20)",
-                    rate(Subject.ASSIGNMENT, USUAL_IN_FLIGHT),
-                    rate(Subject.DATABASE_ASSIGNMENT, USUAL_IN_FLIGHT)),
-            new Ratio(
-                    "S3  assignments over echo, 256 in flight (first 0.2, goal 0.5)",
-                    rate(Subject.ASSIGNMENT, USUAL_IN_FLIGHT),
-                    rate(Subject.ECHO, USUAL_IN_FLIGHT)),
-            new Ratio(
-                    "S4  p50 of one assignment at a time over etcd put (first 3, goal 1)",
-                    latency(Subject.ASSIGNMENT, 1, 50),
-                    latency(Subject.ETCD_PUT, 1, 50)),
-            new Ratio(
-                    "S5  linearizable reads over echo, 256 in flight (first 0.7, goal 0.9)",
-                    rate(Subject.READ, USUAL_IN_FLIGHT),
-                    rate(Subject.ECHO, USUAL_IN_FLIGHT)),
-            new Ratio(
-                    "S6  p99 over p50 at half of the peak rate (first 5, goal 3)",
-                    latency(Subject.ASSIGNMENT_AT_HALF_PEAK, 0, 99),
-                    latency(Subject.ASSIGNMENT_AT_HALF_PEAK, 0, 50)),
-            new Ratio(
-                    "    the same of etcd at half of its own peak, for comparison",
-                    latency(Subject.ETCD_PUT_AT_HALF_PEAK, 0, 99),
-                    latency(Subject.ETCD_PUT_AT_HALF_PEAK, 0, 50)),
-            new Ratio(
-                    "S7  CPU per assignment over etcd put, 256 in flight (first 0.5, goal 0.2)",
-                    processorTime(Subject.ASSIGNMENT, USUAL_IN_FLIGHT),
-                    processorTime(Subject.ETCD_PUT, USUAL_IN_FLIGHT)));
+            rates("S1   assignments to puts of etcd", ASSIGNMENT, ETCD_PUT, USUAL_IN_FLIGHT)
+                    .goal(3),
+            rates("S1b  the same, 1 in flight", ASSIGNMENT, ETCD_PUT, 1).goal(1),
+            rates("S1b  the same, 64 in flight", ASSIGNMENT, ETCD_PUT, 64).goal(2),
+            rates("S2   assignments to PostgreSQL", ASSIGNMENT, Subject.POSTGRES, USUAL_IN_FLIGHT)
+                    .goal(5),
+            rates("     the same, batched transactions", ASSIGNMENT, Subject.POSTGRES_BATCHED, USUAL_IN_FLIGHT),
+            rates("S3   assignments to echoes", ASSIGNMENT, Subject.ECHO, USUAL_IN_FLIGHT)
+                    .goal(0.35),
+            times(
+                            "S4   p50 of an assignment to a put, 1 in flight",
+                            latency(ASSIGNMENT, 1, 50),
+                            latency(ETCD_PUT, 1, 50))
+                    .goal(1),
+            rates("S5   linearizable reads to echoes", Subject.READ, Subject.ECHO, USUAL_IN_FLIGHT)
+                    .goal(0.9),
+            tail("S6   p99 to p50 at half of the peak", ASSIGNMENT_AT_HALF_PEAK).goal(3),
+            tail("     the same of etcd, at half of its own", ETCD_PUT_AT_HALF_PEAK),
+            times(
+                            "S7   processor time of an assignment to a put",
+                            processorTime(ASSIGNMENT, USUAL_IN_FLIGHT),
+                            processorTime(ETCD_PUT, USUAL_IN_FLIGHT))
+                    .goal(0.3),
+            rates("     assignments to those beside", ASSIGNMENT, ASSIGNMENT_BESIDE, USUAL_IN_FLIGHT),
+            rates("     the same, 1 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 1),
+            rates("     the same, 64 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 64),
+            rates("     reads to those beside", Subject.READ, Subject.READ_BESIDE, USUAL_IN_FLIGHT));
+
+    static Ratio rates(String description, Subject upper, Subject lower, int inFlight) {
+        return new Ratio(description, rate(upper, inFlight), rate(lower, inFlight), true, OptionalDouble.empty());
+    }
+
+    static Ratio times(String description, Figure upper, Figure lower) {
+        return new Ratio(description, upper, lower, false, OptionalDouble.empty());
+    }
+
+    private static Ratio tail(String description, Subject subject) {
+        return times(description, latency(subject, 0, 99), latency(subject, 0, 50));
+    }
+
+    Ratio goal(double value) {
+        return new Ratio(description, upper, lower, moreIsBetter, OptionalDouble.of(value));
+    }
+
+    /**
+     * Returns the same comparison by the servers' processor time: calls for each second of it, or the time of one call.
+     * Empty where both figures are of one measurement.
+     */
+    Optional<Ratio> byProcessorTime() {
+        Figure first = processorTime(upper.subject(), upper.inFlight());
+        Figure second = processorTime(lower.subject(), lower.inFlight());
+        return upper.subject() == lower.subject()
+                ? Optional.empty()
+                : Optional.of(new Ratio(
+                        description, moreIsBetter ? second : first, moreIsBetter ? first : second, moreIsBetter, goal));
+    }
+
+    /** Returns the goal and whether the median reaches it; empty without a goal. */
+    String verdict(List<BenchSample> samples) {
+        if (goal.isEmpty()) {
+            return "";
+        }
+        double median = spread(samples).median();
+        double wanted = goal.getAsDouble();
+        boolean reached = moreIsBetter ? median >= wanted : median <= wanted;
+        return (moreIsBetter ? "at least " : "at most ") + wanted + (reached ? ": reached" : ": MISSED");
+    }
 
     /** Whether both were measured; another system may be missing on a machine. */
     boolean isMeasured(List<BenchSample> samples) {

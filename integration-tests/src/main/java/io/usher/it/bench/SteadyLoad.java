@@ -35,7 +35,7 @@ final class SteadyLoad {
 
         String text() {
             return String.format(Locale.ROOT, """
-                    P6  elections in %d min at full load (first 0, goal 0): %d
+                    P6  elections in %d min at full load (goal 0): %d
                         assignments: %,d, not carried out: %,d
                     """, time.toMinutes(), elections, answered, failed);
         }
@@ -46,7 +46,7 @@ final class SteadyLoad {
         long termBefore = site.term();
         long answered = 0;
         long failed = 0;
-        try (var target = site.assignments(site.primary(), BenchPlan.USUAL_IN_FLIGHT)) {
+        try (var target = site.assignments(BenchPlan.USUAL_IN_FLIGHT)) {
             for (Duration gone = Duration.ZERO; gone.compareTo(time) < 0; gone = gone.plus(STRETCH)) {
                 Measured minute = ClosedLoop.run(target, BenchPlan.USUAL_IN_FLIGHT, new Meter(Duration.ZERO, STRETCH));
                 answered += minute.answered();

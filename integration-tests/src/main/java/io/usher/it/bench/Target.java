@@ -1,7 +1,7 @@
 package io.usher.it.bench;
 
 /** A target for calls that do not block. Thread-safe. */
-interface Target {
+interface Target extends AutoCloseable {
 
     /**
      * Sends one call and returns at once.
@@ -9,6 +9,10 @@ interface Target {
      * @param done notified of the answer
      */
     void ask(Done done);
+
+    /** Closes its connections. */
+    @Override
+    void close();
 
     /** Receives the result of one call. */
     interface Done {

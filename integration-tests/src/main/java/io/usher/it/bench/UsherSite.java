@@ -1,5 +1,6 @@
 package io.usher.it.bench;
 
+import com.google.protobuf.FieldMask;
 import com.google.protobuf.util.Durations;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -9,7 +10,6 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.it.client.Endpoint;
 import io.usher.it.client.UsherClient;
 import io.usher.it.cluster.ClusterBuilder;
-import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
@@ -26,6 +26,7 @@ import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.UpdatePoolRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,14 +39,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A site under measurement: three broker processes, and hosts with more seats than the measurements need. Every
  * assignment is a new session of a new user. No user arrives, so the lease of a session runs out after a while and the
- * number of sessions stays bounded; a measurement begins when none is left.
+ * number of sessions stays bounded; a round of measurements begins when none is left.
  */
-public final class UsherSite implements AutoCloseable {
+public final class UsherSite implements Servers, AutoCloseable {
 
     private static final int HOSTS = 16;
     private static final int SEATS = 100_000;
-    /** Longer than one measurement, as in a real site: the cost of an ended lease is not part of an assignment. */
     private static final Duration TICKET_LIFETIME = Duration.ofSeconds(8);
+    private static final long LONGEST_TICKET_SECONDS = 60;
 
     /** Long enough for agents to ping while the processors are busy. */
     private static final Duration HOST_LEASE = Duration.ofSeconds(6);
@@ -95,18 +96,15 @@ public final class UsherSite implements AutoCloseable {
         }
     }
 
-    static UsherSite start(Path folder, String heap) {
-        return start(TestCluster.aCluster(), folder, heap);
-    }
-
-    /** Starts three brokers of that kind, and their hosts. */
-    public static UsherSite start(ClusterBuilder kind, Path folder, String heap) {
-        return new UsherSite(kind.withBrokers(3)
-                .withJvmOptions("-Xmx" + heap, "-Xms" + heap)
-                // Like bin/usher; the test cluster would save memory and compiler time instead.
-                .withJvmOptions("-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC")
-                .withJvmOptions("@" + Installation.ofThisBuild().serverOptions())
-                .startIn(folder));
+    /**
+     * Starts three brokers of that kind with the options of {@code usher server}, and their hosts.
+     *
+     * @param heap a fixed size such as 2g; empty leaves it to those options
+     */
+    public static UsherSite start(ClusterBuilder kind, Path folder, Optional<String> heap) {
+        kind.withBrokers(3).asInProduction();
+        heap.ifPresent(size -> kind.withJvmOptions("-Xmx" + size, "-Xms" + size));
+        return new UsherSite(kind.startIn(folder));
     }
 
     /** The brokers. */
@@ -134,7 +132,8 @@ public final class UsherSite implements AutoCloseable {
     }
 
     /** Process ids of all brokers. */
-    List<Long> pids() {
+    @Override
+    public List<Long> pids() {
         return cluster.brokers().stream()
                 .map(ServerProcess::pid)
                 .flatMap(Optional::stream)
@@ -152,26 +151,27 @@ public final class UsherSite implements AutoCloseable {
     }
 
     /** Returns a target for assignments of new users. */
-    GrpcTarget<AssignSessionRequest, AssignSessionResponse> assignments(String broker, int inFlight) {
-        return new GrpcTarget<>(broker, inFlight, SessionServiceGrpc.getAssignSessionMethod(), this::assignment);
+    GrpcTarget<AssignSessionRequest, AssignSessionResponse> assignments(int inFlight) {
+        return new GrpcTarget<>(primary(), inFlight, SessionServiceGrpc.getAssignSessionMethod(), this::assignment);
     }
 
     /** Returns a target for linearizable reads of one session. */
-    GrpcTarget<GetSessionRequest, GetSessionResponse> reads(String broker, int inFlight) {
+    GrpcTarget<GetSessionRequest, GetSessionResponse> reads(int inFlight) {
         String session = Farm.must(client.call(SessionServiceGrpc.getAssignSessionMethod(), assignment(), LIMIT))
                 .getAssignment()
                 .getSession();
         GetSessionRequest request =
                 GetSessionRequest.newBuilder().setName(session).build();
-        return new GrpcTarget<>(broker, inFlight, SessionServiceGrpc.getGetSessionMethod(), () -> request);
+        return new GrpcTarget<>(primary(), inFlight, SessionServiceGrpc.getGetSessionMethod(), () -> request);
     }
 
     /**
      * Returns a target for the health check of the same server: it involves no broker logic, so it serves as a plain
      * gRPC echo.
      */
-    static GrpcTarget<HealthCheckRequest, HealthCheckResponse> echo(String broker, int inFlight) {
-        return new GrpcTarget<>(broker, inFlight, HealthGrpc.getCheckMethod(), HealthCheckRequest::getDefaultInstance);
+    GrpcTarget<HealthCheckRequest, HealthCheckResponse> echo(int inFlight) {
+        return new GrpcTarget<>(
+                primary(), inFlight, HealthGrpc.getCheckMethod(), HealthCheckRequest::getDefaultInstance);
     }
 
     /** Returns a request of a new user. */
@@ -185,8 +185,28 @@ public final class UsherSite implements AutoCloseable {
                 .build();
     }
 
+    /**
+     * Lets the leases of the next sessions end after that time: in a real site users arrive, and the end of a lease is
+     * not part of an assignment. A lease lasts as long as the ticket, and then as long as a host may be silent.
+     */
+    @Override
+    public void putOffWork(Duration time) {
+        long seconds = Math.min(Math.max(1, time.minus(LOST_AFTER).toSeconds() + 1), LONGEST_TICKET_SECONDS);
+        Farm.must(client.call(
+                PoolServiceGrpc.getUpdatePoolMethod(),
+                UpdatePoolRequest.newBuilder()
+                        .setPool(Pool.newBuilder()
+                                .setName("pools/" + Farm.POOL)
+                                .setTicketLifetime(Durations.fromSeconds(seconds)))
+                        .setUpdateMask(FieldMask.newBuilder().addPaths("ticket_lifetime"))
+                        .setRequestId(Farm.newRequestId())
+                        .build(),
+                LIMIT));
+    }
+
     /** Waits until the sessions of earlier measurements have ended. */
-    void awaitNoSessions() {
+    @Override
+    public void awaitRest() {
         Waiting.until("an empty site", DRAIN_LIMIT, () -> pool().getSessionCount() == 0);
     }
 

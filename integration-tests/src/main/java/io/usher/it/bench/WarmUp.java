@@ -2,63 +2,78 @@ package io.usher.it.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Puts load on the servers before a measurement. A fresh JVM is many times slower than one that has compiled its code,
- * and its compilers compete with the load for minutes after the rate seems steady. Brokers run for months, so the
- * warm-up lasts until the compilers of all JVMs are idle.
+ * Puts load on the servers before the first round. A fresh JVM is many times slower than one that has compiled its
+ * code, and its compilers compete with the load for minutes after the rate seems steady. Brokers run for months, so
+ * half of a run goes into this. Sites take turns, since a site that waited for another would give its memory back.
  */
 final class WarmUp {
 
-    private static final Duration STRETCH = Duration.ofSeconds(10);
-    /** Share of the processor time in a period below which compilers count as idle. */
-    private static final double RESTING = 0.02;
-    /** Periods in a row: compilers pause when the load has just reached code that has not run often enough. */
-    private static final int STEADY = 3;
+    /** The other systems compile nothing, but their clients in this JVM do. */
+    private static final Duration OF_A_PEER = Duration.ofMillis(500);
+
+    private static final Duration STRETCH = Duration.ofSeconds(2);
     /** How long the load pauses for compilers that have fallen behind. */
-    private static final Duration BREATH = Duration.ofSeconds(10);
+    private static final Duration BREATH = Duration.ofSeconds(3);
 
     private static final Duration WHILE = Duration.ofMillis(200);
 
-    private final List<Long> pids;
-    private final Duration limit;
+    private final List<BenchRow> ofSites = new ArrayList<>();
+    private final List<BenchRow> ofPeers = new ArrayList<>();
+    private final List<Long> jvms =
+            new ArrayList<>(List.of(ProcessHandle.current().pid()));
+    private final List<Servers> sites;
     private final Consumer<String> progress;
 
-    /**
-     * @param pids process ids of the servers' JVMs; this one, which generates the load, counts as well
-     * @param limit ends the warm-up, steady or not
-     */
-    WarmUp(Collection<Long> pids, Duration limit, Consumer<String> progress) {
-        this.pids = new ArrayList<>(pids);
-        this.pids.add(ProcessHandle.current().pid());
-        this.limit = limit;
+    WarmUp(List<BenchRow> rows, Consumer<String> progress) {
+        rows.forEach(row -> (row.servers() instanceof UsherSite ? ofSites : ofPeers).add(row));
+        this.sites = ofSites.stream().map(BenchRow::servers).distinct().toList();
         this.progress = progress;
+        sites.forEach(site -> jvms.addAll(site.pids()));
     }
 
-    /** Runs until the compilers are idle or the time is over. */
-    void run(Target target, int inFlight) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
-        int steady = 0;
-        while (steady < STEADY && System.nanoTime() - end < 0) {
-            steady = stretch(target, inFlight) < RESTING ? steady + 1 : 0;
+    /** Gives each site so much time, and returns the compilers' percentage of the JVMs' time in the last turn. */
+    double run(Duration time) throws InterruptedException {
+        for (BenchRow row : ofPeers) {
+            load(row, OF_A_PEER);
         }
-        progress.accept(steady < STEADY ? "still compiling after " + limit + ", measuring all the same" : "steady");
+        long end = System.nanoTime() + time.toNanos() * sites.size();
+        double percent;
+        long turn;
+        do {
+            long begin = System.nanoTime();
+            percent = turn();
+            turn = System.nanoTime() - begin;
+            progress.accept(String.format(Locale.ROOT, "warming up: compiling takes %.1f %%", percent));
+        } while (end - System.nanoTime() > turn / 2);
+        return percent;
     }
 
-    /** Returns the compilers' share of the processor time. */
-    private double stretch(Target target, int inFlight) throws InterruptedException {
-        Duration all = ProcessorTime.of(pids);
-        Duration compilers = ProcessorTime.ofCompilers(pids);
-        double rate = ClosedLoop.run(target, inFlight, new Meter(Duration.ZERO, STRETCH))
-                .rate();
-        double share = since(compilers, ProcessorTime.ofCompilers(pids)) / since(all, ProcessorTime.of(pids));
-        progress.accept(String.format(Locale.ROOT, "warming up: %,.0f/s, compiling takes %.1f %%", rate, 100 * share));
-        awaitCompilers();
-        return share;
+    private double turn() throws InterruptedException {
+        Duration all = ProcessorTime.of(jvms);
+        Duration compilers = ProcessorTime.ofCompilers(jvms);
+        for (Servers site : sites) {
+            List<BenchRow> own =
+                    ofSites.stream().filter(row -> row.servers() == site).toList();
+            // Assignments have most of the code, and every site gets the same number of seconds of them.
+            for (BenchRow row : own) {
+                if (row.subject().peak().isEmpty()) {
+                    load(row, row.subject().isAssignment() && row.inFlight() > 1 ? STRETCH : STRETCH.dividedBy(2));
+                }
+            }
+            awaitCompilers();
+        }
+        return 100 * since(compilers, ProcessorTime.ofCompilers(jvms)) / since(all, ProcessorTime.of(jvms));
+    }
+
+    private static void load(BenchRow row, Duration time) throws InterruptedException {
+        try (Target target = row.connect()) {
+            ClosedLoop.run(target, row.inFlight(), new Meter(Duration.ZERO, time));
+        }
     }
 
     /** A compiler that used no time for a while is idle; the kernel counts only in hundredths of a second. */
@@ -66,9 +81,9 @@ final class WarmUp {
         long end = System.nanoTime() + BREATH.toNanos();
         Duration before;
         do {
-            before = ProcessorTime.ofCompilers(pids);
+            before = ProcessorTime.ofCompilers(jvms);
             Thread.sleep(WHILE.toMillis());
-        } while (since(before, ProcessorTime.ofCompilers(pids)) > 0 && System.nanoTime() - end < 0);
+        } while (since(before, ProcessorTime.ofCompilers(jvms)) > 0 && System.nanoTime() - end < 0);
     }
 
     private static double since(Duration before, Duration now) {

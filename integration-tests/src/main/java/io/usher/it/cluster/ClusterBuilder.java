@@ -67,7 +67,8 @@ public final class ClusterBuilder {
     /** Runs the JVMs as {@code usher server} does, without the options that save memory and time in tests. */
     public ClusterBuilder asInProduction() {
         jvmOptions.clear();
-        return withJvmOptions("@" + Installation.ofThisBuild().serverOptions());
+        return withJvmOptions(
+                "@" + installation.orElseGet(Installation::ofThisBuild).serverOptions());
     }
 
     /** Adds to the command line of every broker's JVM; later options win. */

@@ -7,11 +7,11 @@ import java.util.Locale;
 /** The faults and changes, in the order of the table. */
 enum FaultKind {
     NOTHING("nothing at all, for comparison", Site.PLAIN, "-"),
-    KILL("primary killed", Site.PLAIN, "p50 100, p99 500"),
-    PAUSE("primary paused", Site.PLAIN, "p99 800"),
-    PARTITION("primary cut off from the others", Site.RELAYED, "p99 800"),
-    HANG("disk of the primary hangs", Site.ON_DISKS, "p99 3,000"),
-    FULL("disk of the primary full", Site.ON_DISKS, "p99 3,000"),
+    KILL("primary killed", Site.PLAIN, "p50 150, longest 400"),
+    PAUSE("primary paused", Site.PLAIN, "p50 500, longest 800"),
+    PARTITION("primary cut off from the others", Site.RELAYED, "p50 500, longest 800"),
+    HANG("disk of the primary hangs", Site.ON_DISKS, "p50 1,500, longest 2,000"),
+    FULL("disk of the primary full", Site.ON_DISKS, "longest 3,000"),
     PROMOTE("promotion", Site.PLAIN, "p99 50, none failed"),
     FAILBACK("failback", Site.PLAIN, "p99 50, none failed"),
     ADD("broker added", Site.PLAIN, "p99 50, none failed"),

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 
 /** Writes the figures, as a table for people and as JSON for programs. */
-record FaultReport(SortedMap<FaultKind, List<Trial>> trials) {
+record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
 
     private static final String ROW = "%-34s%8s%8s%13s%9s%9s%10s  %s%n";
 
@@ -24,8 +24,9 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials) {
                 Three brokers with their own logs on disk, all on loopback of one machine with %d processors. Every
                 2.5 ms somebody asks for an assignment, each of the brokers in turn, and another one when the first has
                 not answered within 2 s. The pause is the longest time in which nobody was answered, in milliseconds.
+                Load beside: %d assignments a second, asked in the same way.
 
-                """.formatted(Runtime.getRuntime().availableProcessors()));
+                """.formatted(Runtime.getRuntime().availableProcessors(), load));
         text.append(ROW.formatted("what", "trials", "failed", "asked again", "p50", "p99", "longest", "goal"));
         trials.forEach((kind, all) -> row(text, kind, all));
         return text.toString();
@@ -59,6 +60,7 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials) {
         report.put("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
         report.put("java", System.getProperty("java.vm.name") + " " + Runtime.version());
         report.put("processors", Runtime.getRuntime().availableProcessors());
+        report.put("load_per_second", load);
         ArrayNode all = report.putArray("trials");
         trials.forEach((kind, list) -> list.forEach(trial -> all.addObject()
                 .put("fault", kind.id())

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Spec;
 public final class FaultsCommand implements Callable<Integer> {
 
     private static final int MOST_TRIALS = 10_000;
+    /** The calls that wait out the longest pause must fit into the queues of the brokers and of the prober. */
+    private static final int MOST_LOAD = 10_000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -41,8 +44,16 @@ public final class FaultsCommand implements Callable<Integer> {
             description = "Some of: nothing, kill, pause, partition, hang, full, promote, failback, add, remove.")
     private Set<FaultKind> only = EnumSet.allOf(FaultKind.class);
 
-    @Option(names = "--heap", defaultValue = "512m", description = "Heap of each broker. Default: ${DEFAULT-VALUE}.")
-    private String heap = "512m";
+    @Option(
+            names = "--load",
+            arity = "0..1",
+            fallbackValue = "2000",
+            paramLabel = "RATE",
+            description = "So many assignments a second beside the probes; without a number ${FALLBACK-VALUE}.")
+    private int load;
+
+    @Option(names = "--heap", description = "A fixed heap for each broker. Default: as 'usher server' has it.")
+    private Optional<String> heap = Optional.empty();
 
     @Option(names = "--out", required = true, description = "Folder for the figures and the brokers' data.")
     private Path out = Path.of("");
@@ -60,8 +71,11 @@ public final class FaultsCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--trials must be 1 to " + MOST_TRIALS + ", found " + trials);
         }
+        if (load < 0 || load > MOST_LOAD) {
+            throw new ParameterException(spec.commandLine(), "--load must be 0 to " + MOST_LOAD + ", found " + load);
+        }
         Path folder = Files.createDirectories(out).toAbsolutePath();
-        FaultReport report = new FaultReport(measure(folder));
+        FaultReport report = new FaultReport(measure(folder), load);
         String table = report.table();
         Files.writeString(folder.resolve("faults.txt"), table);
         Files.writeString(folder.resolve("faults.json"), report.json());
@@ -89,7 +103,7 @@ public final class FaultsCommand implements Callable<Integer> {
             try (UsherSite site =
                     UsherSite.start(kind.with(TestCluster.aCluster()), folder.resolve(kind.name()), heap)) {
                 for (FaultKind fault : wanted) {
-                    results.put(fault, new Trials(site, System.out::println).run(fault, trials));
+                    results.put(fault, new Trials(site, load, System.out::println).run(fault, trials));
                 }
             }
         }

@@ -6,29 +6,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sends an assignment every 2.5 ms until it is stopped, whatever happens to the site. */
+/** Sends assignments at a fixed rate until it is stopped, whatever happens to the site. */
 final class Pulse implements AutoCloseable {
 
-    private static final Duration INTERVAL = Duration.ofNanos(2_500_000);
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(15);
 
+    private final long intervalNanos;
     private final Prober prober;
     private final Thread thread = new Thread(this::beat, "pulse");
     private volatile boolean stopped;
 
-    private Pulse(UsherSite site) {
+    private Pulse(UsherSite site, int perSecond) {
+        intervalNanos = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
         prober = new Prober(site, PROBE_LIMIT, Prober.First.IN_TURN);
         thread.setDaemon(true);
     }
 
-    static Pulse start(UsherSite site) {
-        Pulse pulse = new Pulse(site);
+    static Pulse start(UsherSite site, int perSecond) {
+        Pulse pulse = new Pulse(site, perSecond);
         pulse.thread.start();
         return pulse;
     }
 
     private void beat() {
-        for (long due = System.nanoTime(); !stopped; due += INTERVAL.toNanos()) {
+        for (long due = System.nanoTime(); !stopped; due += intervalNanos) {
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }

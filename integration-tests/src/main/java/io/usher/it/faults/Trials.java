@@ -13,14 +13,21 @@ final class Trials {
     /** Time in which calls are counted, before the fault and after it. */
     private static final Duration BEFORE = Duration.ofMillis(500);
 
-    private static final Duration AFTER = Duration.ofSeconds(1);
+    private static final Duration AFTER = Duration.ofMillis(500);
+    /** Looking for the end of a fault keeps brokers and processors busy, so it begins after most pauses. */
+    private static final Duration UNOBSERVED = Duration.ofMillis(500);
+
+    private static final int PROBES_PER_SECOND = 400;
     private static final Duration STEADY = Duration.ofMillis(60);
     private static final Duration STEADY_LIMIT = Duration.ofMinutes(2);
 
     private final UsherSite site;
+    private final int load;
     private final Consumer<String> progress;
 
-    Trials(UsherSite site, Consumer<String> progress) {
+    /** @param load assignments a second beside the probes */
+    Trials(UsherSite site, int load, Consumer<String> progress) {
+        this.load = load;
         this.site = site;
         this.progress = progress;
     }
@@ -71,10 +78,11 @@ final class Trials {
 
     private Trial once(FaultInjection fault) throws InterruptedException {
         fault.prepare();
-        try (Pulse pulse = Pulse.start(site)) {
+        try (Pulse pulse = Pulse.start(site, PROBES_PER_SECOND + load)) {
             Thread.sleep(BEFORE.toMillis());
             long struck = System.nanoTime();
             fault.strike();
+            Thread.sleep(UNOBSERVED.toMillis());
             fault.awaitEnd();
             Thread.sleep(AFTER.toMillis());
             return pulse.stop(struck);

@@ -9,7 +9,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,13 +25,13 @@ class PostgresBrokerTest {
     void seatsAUserElsewhereWhileTheEmptiestHostIsLocked() throws Exception {
         assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed");
         try (PostgresServer server = PostgresServer.start(folder.resolve("postgres.log"));
-                PostgresBroker broker = new PostgresBroker(server, new AtomicLong());
+                PostgresBroker broker = PostgresBroker.single(server);
                 Connection other = server.connect();
                 Statement statement = other.createStatement()) {
             other.setAutoCommit(false);
             statement.execute("SELECT id FROM host WHERE id = 1 FOR UPDATE");
 
-            assign(broker);
+            ask(broker).get(LIMIT_SECONDS, TimeUnit.SECONDS);
 
             try (ResultSet hosts = statement.executeQuery("SELECT host FROM session")) {
                 assertThat(hosts.next()).isTrue();
@@ -41,7 +41,29 @@ class PostgresBrokerTest {
         }
     }
 
-    private static void assign(PostgresBroker broker) throws Exception {
+    @Test
+    void batchesSeatEveryUserOnceAndCountThemOnTheirHosts() throws Exception {
+        assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed");
+        try (PostgresServer server = PostgresServer.start(folder.resolve("postgres.log"));
+                PostgresBroker broker = PostgresBroker.batched(server);
+                Connection other = server.connect();
+                Statement statement = other.createStatement()) {
+            CompletableFuture.allOf(
+                            Stream.generate(() -> ask(broker)).limit(500).toArray(CompletableFuture<?>[]::new))
+                    .get(LIMIT_SECONDS, TimeUnit.SECONDS);
+
+            try (ResultSet found = statement.executeQuery("""
+                    SELECT count(*), count(DISTINCT xmin::text), (SELECT sum(sessions) FROM host) FROM session
+                    """)) {
+                assertThat(found.next()).isTrue();
+                assertThat(found.getInt(1)).as("sessions").isEqualTo(500);
+                assertThat(found.getInt(2)).as("transactions").isBetween(8, 499);
+                assertThat(found.getInt(3)).as("seats taken").isEqualTo(500);
+            }
+        }
+    }
+
+    private static CompletableFuture<Void> ask(PostgresBroker broker) {
         CompletableFuture<Void> answer = new CompletableFuture<>();
         broker.ask(new Target.Done() {
             @Override
@@ -54,6 +76,6 @@ class PostgresBrokerTest {
                 answer.completeExceptionally(cause);
             }
         });
-        answer.get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        return answer;
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** A machine that is slow for a while slows whatever is measured then, and must not decide which of two is faster. */
 class RatioTest {
 
-    private static final Ratio RATIO = new Ratio("", Figure.rate(Subject.ASSIGNMENT, 1), Figure.rate(Subject.ECHO, 1));
+    private static final Ratio RATIO = Ratio.rates("", Subject.ASSIGNMENT, Subject.ECHO, 1);
 
     /** The medians alone, 100 and 100, would tell of no difference. */
     @Test
@@ -25,6 +25,22 @@ class RatioTest {
         assertThat(RATIO.spread(samples)).isEqualTo(new Spread(2, 0.3, 3));
     }
 
+    @Test
+    void aRateMustReachItsGoalAndATimeStayBelowIt() {
+        List<BenchSample> samples = Stream.concat(rates(Subject.ASSIGNMENT, 200), rates(Subject.ECHO, 100))
+                .toList();
+        Ratio time =
+                Ratio.times("", Figure.processorTime(Subject.ASSIGNMENT, 1), Figure.processorTime(Subject.ECHO, 1));
+
+        assertThat(RATIO.goal(2).verdict(samples)).isEqualTo("at least 2.0: reached");
+        assertThat(RATIO.goal(3).verdict(samples)).isEqualTo("at least 3.0: MISSED");
+        assertThat(time.goal(0.3).verdict(samples)).isEqualTo("at most 0.3: MISSED");
+        assertThat(RATIO.byProcessorTime().orElseThrow().spread(samples).median())
+                .isEqualTo(2);
+        assertThat(time.byProcessorTime().orElseThrow().spread(samples).median())
+                .isEqualTo(0.5);
+    }
+
     private static Stream<BenchSample> rates(Subject subject, long... rates) {
         return IntStream.range(0, rates.length)
                 .mapToObj(i -> new BenchSample(
@@ -32,6 +48,6 @@ class RatioTest {
                         1,
                         i + 1,
                         new Measured(rates[i], 0, "", Duration.ofSeconds(1), new Histogram(1)),
-                        Duration.ZERO));
+                        Duration.ofSeconds(1)));
     }
 }
