@@ -1,5 +1,6 @@
 package io.usher.node.gateway;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
@@ -13,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +24,9 @@ import java.util.concurrent.TimeUnit;
 public final class AssigningRouter implements Router {
     /** The reason of a refusal by a filtering rule. */
     private static final String KEPT_OUT = "access_denied";
+
+    /** Looking up the name of a host blocks, and must not hold up the other answers of the stream. */
+    private static final Executor LOOKUPS = Executors.newCachedThreadPool(new DefaultThreadFactory("lookups", true));
 
     private final Settings settings;
     private final SessionRequests requests;
@@ -82,7 +87,7 @@ public final class AssigningRouter implements Router {
             listener.left(wasAnswered);
         };
         return requests.ask(request(user, address))
-                .thenApply(answer -> direction(answer, user, leaving))
+                .thenApplyAsync(answer -> direction(answer, user, leaving), LOOKUPS)
                 .whenComplete((direction, failure) -> {
                     if (!(direction instanceof Direction.To)) {
                         named.left(address, user);

@@ -14,8 +14,12 @@ import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.usher.client.AssignmentSender;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.Sockets;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.SessionServiceGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +51,9 @@ public final class BrokerCalls {
     private static final String REASON_PREFIX = "ERROR_REASON_";
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Keeps a stream for each connection, for a short time. */
+    private static final AssignmentSender ASSIGNMENTS = new AssignmentSender();
 
     private final BrokerConnections connections;
     private final KnownBrokers brokers;
@@ -106,24 +113,62 @@ public final class BrokerCalls {
 
     /** Returns the first message of a stream that meets a condition, and cancels the stream. */
     public <Q, R> CompletionStage<R> first(MethodDescriptor<Q, R> method, Q request, Predicate<R> isWanted) {
-        Call<Q, R> call = new Call<>(method, request, isWanted);
-        call.new Attempt(0).begin();
-        return call.answer;
+        Sender<R> sender = (channel, time, observer) -> {
+            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(time.toNanos(), TimeUnit.NANOSECONDS);
+            ClientCalls.asyncServerStreamingCall(
+                    ClientInterceptors.intercept(channel, headers).newCall(method, options), request, observer);
+        };
+        return new Call<>(method, sender, isWanted).begin();
     }
 
-    private final class Call<Q, R> {
-        private final MethodDescriptor<Q, R> method;
-        private final Q request;
+    /**
+     * Asks for a session over the stream that all assignments of the gateway share. Stages that depend on the answer
+     * must not block.
+     *
+     * @param request has a request id
+     */
+    public CompletionStage<AssignSessionResponse> assign(AssignSessionRequest request) {
+        if (!headers.isEmpty()) {
+            // The stream is made as the gateway.
+            return call(SessionServiceGrpc.getAssignSessionMethod(), request);
+        }
+        Sender<AssignSessionResponse> sender = (channel, time, observer) -> {
+            var unused = ASSIGNMENTS.assign(channel, request, time).whenComplete((response, cause) -> {
+                if (cause == null) {
+                    observer.onNext(response);
+                    observer.onCompleted();
+                } else {
+                    observer.onError(cause);
+                }
+            });
+        };
+        return new Call<>(SessionServiceGrpc.getAssignSessionMethod(), sender, any -> true).begin();
+    }
+
+    /** Sends a request to one broker. */
+    @FunctionalInterface
+    private interface Sender<R> {
+        void send(Channel channel, Duration time, StreamObserver<R> observer);
+    }
+
+    private final class Call<R> {
+        private final MethodDescriptor<?, R> method;
+        private final Sender<R> sender;
         private final Predicate<R> isWanted;
         private final List<String> addresses = brokers.all();
         private final int first = served.get();
         private final long end = System.nanoTime() + limit.toNanos();
         private final CompletableFuture<R> answer = new CompletableFuture<>();
 
-        Call(MethodDescriptor<Q, R> method, Q request, Predicate<R> isWanted) {
+        Call(MethodDescriptor<?, R> method, Sender<R> sender, Predicate<R> isWanted) {
             this.method = method;
-            this.request = request;
+            this.sender = sender;
             this.isWanted = isWanted;
+        }
+
+        CompletionStage<R> begin() {
+            new Attempt(0).begin();
+            return answer;
         }
 
         private long remainingNanos() {
@@ -144,10 +189,9 @@ public final class BrokerCalls {
             /** A broker that does not answer leaves the others their share of the time. */
             void begin() {
                 int left = addresses.size() - number % addresses.size();
-                CallOptions share =
-                        CallOptions.DEFAULT.withDeadlineAfter(remainingNanos() / left, TimeUnit.NANOSECONDS);
-                Channel channel = ClientInterceptors.intercept(connections.to(addresses.get(broker)), headers);
-                context.run(() -> ClientCalls.asyncServerStreamingCall(channel.newCall(method, share), request, this));
+                Duration share = Duration.ofNanos(remainingNanos() / left);
+                Channel channel = connections.to(addresses.get(broker));
+                context.run(() -> sender.send(channel, share, this));
             }
 
             @Override

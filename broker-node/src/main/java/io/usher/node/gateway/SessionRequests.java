@@ -41,7 +41,7 @@ public final class SessionRequests {
 
     /** Asks for a session; the answer comes within the limit and never fails. */
     CompletionStage<Answer> ask(AssignSessionRequest request) {
-        return brokers.call(SessionServiceGrpc.getAssignSessionMethod(), request)
+        return brokers.assign(request)
                 .handle((response, cause) -> cause == null
                         ? new Answer.Granted(response.getAssignment())
                         : new Answer.Refused(BrokerCalls.reason(cause), BrokerCalls.words(cause)));

@@ -9,7 +9,6 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.QueueServiceGrpc;
-import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.UserResource;
 import io.usher.proto.v1.WatchAssignmentRequest;
 import io.vertx.core.Future;
@@ -71,7 +70,7 @@ final class LaunchRoutes {
     }
 
     private Future<AssignSessionResponse> assign(Exchange exchange, AssignSessionRequest.Builder request) {
-        return exchange.after(brokers.call(SessionServiceGrpc.getAssignSessionMethod(), request.build()));
+        return exchange.after(brokers.assign(request.build()));
     }
 
     private static JsonObject launched(Visitor visitor, Assignment assignment, String commandLine) {

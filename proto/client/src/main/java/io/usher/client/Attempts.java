@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,12 +38,24 @@ final class Attempts<Q extends Message, A extends Message> {
     private boolean open;
     private long end;
 
-    Attempts(BrokerRotation brokers, MethodDescriptor<Q, A> method, Q request, List<ClientInterceptor> interceptors) {
+    /** Makes one attempt without blocking; it fails with a {@link StatusRuntimeException}. */
+    @FunctionalInterface
+    interface Sender<Q, A> {
+        CompletableFuture<A> send(Channel channel, Q request, long nanos, DepartureProbe probe);
+    }
+
+    /** @param requestId that of a mutation */
+    Attempts(
+            BrokerRotation brokers,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Optional<String> requestId,
+            List<ClientInterceptor> interceptors) {
         this.brokers = brokers;
         this.method = method;
         this.request = request;
         this.interceptors = interceptors;
-        this.requestId = RequestFields.idOfChange(request);
+        this.requestId = requestId;
         this.servers = brokers.inOrder();
     }
 
@@ -51,19 +64,73 @@ final class Attempts<Q extends Message, A extends Message> {
         while (true) {
             for (int i = 0; i < servers.size(); i++) {
                 Channel channel = open(servers.get(i));
-                // A server that does not answer leaves the others their share of the time.
-                long share = remainingNanos() / (servers.size() - i);
                 DepartureProbe probe = new DepartureProbe();
                 try {
-                    return ask(channel, servers.get(i), share, probe);
+                    return ask(channel, servers.get(i), share(i), probe);
                 } catch (StatusRuntimeException e) {
-                    note(Failure.of(servers.get(i), e, probe.departed()), e);
-                    if (i == servers.size() - 1 && isPointless()) {
-                        throw failed(mostTelling(), e);
-                    }
+                    requireAnother(i, e, probe);
                 }
             }
             pause(brokers.pause());
+        }
+    }
+
+    /** The same without blocking. */
+    CompletableFuture<A> start(Duration timeout, Sender<Q, A> sender) {
+        end = System.nanoTime() + timeout.toNanos();
+        CompletableFuture<A> outcome = new CompletableFuture<>();
+        attempt(0, sender, outcome);
+        return outcome;
+    }
+
+    private void attempt(int i, Sender<Q, A> sender, CompletableFuture<A> outcome) {
+        DepartureProbe probe = new DepartureProbe();
+        try {
+            var unused = sender.send(open(servers.get(i)), request, share(i), probe)
+                    .whenComplete((answer, cause) -> {
+                        if (cause == null) {
+                            brokers.answered(servers.get(i));
+                            outcome.complete(answer);
+                        } else if (cause instanceof StatusRuntimeException status) {
+                            attemptAfter(i, status, probe, sender, outcome);
+                        } else {
+                            outcome.completeExceptionally(cause);
+                        }
+                    });
+        } catch (RuntimeException e) {
+            outcome.completeExceptionally(e);
+        }
+    }
+
+    private void attemptAfter(
+            int i,
+            StatusRuntimeException failure,
+            DepartureProbe probe,
+            Sender<Q, A> sender,
+            CompletableFuture<A> outcome) {
+        try {
+            requireAnother(i, failure, probe);
+        } catch (RuntimeException e) {
+            outcome.completeExceptionally(e);
+            return;
+        }
+        if (i < servers.size() - 1) {
+            attempt(i + 1, sender, outcome);
+        } else {
+            var unused = ClientTimer.after(brokers.pause().toNanos(), () -> attempt(0, sender, outcome));
+        }
+    }
+
+    /** A server that does not answer leaves the others their share of the time. */
+    private long share(int i) {
+        return remainingNanos() / (servers.size() - i);
+    }
+
+    /** Notes a failed attempt, and throws unless another one is to follow. */
+    private void requireAnother(int i, StatusRuntimeException failure, DepartureProbe probe) {
+        note(Failure.of(servers.get(i), failure, probe.departed()), failure);
+        if (i == servers.size() - 1 && isPointless()) {
+            throw failed(mostTelling(), failure);
         }
     }
 

@@ -21,6 +21,10 @@ final class DepartureProbe extends ClientStreamTracer.Factory {
         };
     }
 
+    void depart() {
+        departed = true;
+    }
+
     boolean departed() {
         return departed;
     }

@@ -3,14 +3,20 @@ package io.usher.client;
 import com.google.protobuf.Message;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.SessionServiceGrpc;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
  * The API of a site, whichever of its brokers serves. Every mutation goes out under a request id, so that it can be
- * repeated on any broker without being done twice. Calls block. Thread-safe: a program needs one client for a site.
+ * repeated on any broker without being done twice. Calls block, except {@link #assign}. Thread-safe: a program needs
+ * one client for a site.
  *
  * <pre>{@code
  * try (SiteClient usher = SiteClient.to("m1:7400", "m2:7400", "m3:7400").tls(ca, certificate, key).build()) {
@@ -20,6 +26,7 @@ import java.util.function.Consumer;
  */
 public final class SiteClient implements AutoCloseable {
     private final BrokerRotation brokers;
+    private final AssignmentSender assignments = new AssignmentSender();
 
     SiteClient(BrokerRotation brokers) {
         this.brokers = brokers;
@@ -56,7 +63,29 @@ public final class SiteClient implements AutoCloseable {
         Q identified = RequestFields.isMutation(request)
                 ? RequestFields.withRequestId(request, UUID.randomUUID().toString())
                 : request;
-        return new Attempts<>(brokers, method, identified, List.of(interceptors)).run(timeout);
+        return new Attempts<>(brokers, method, identified, RequestFields.idOfChange(identified), List.of(interceptors))
+                .run(timeout);
+    }
+
+    /**
+     * Asks for a session without blocking. All such requests to a broker share a stream, which costs both sides less
+     * than a call for each. Stages that depend on the answer must not block, or need an executor of their own.
+     *
+     * @param request a request id is filled in where there is none
+     * @return the answer; fails as {@link #call} does
+     */
+    public CompletableFuture<AssignSessionResponse> assign(AssignSessionRequest request) {
+        return assign(request, brokers.timeout());
+    }
+
+    /** The same with a time limit of its own. */
+    public CompletableFuture<AssignSessionResponse> assign(AssignSessionRequest request, Duration timeout) {
+        AssignSessionRequest identified = request.getRequestId().isEmpty()
+                ? request.toBuilder().setRequestId(UUID.randomUUID().toString()).build()
+                : request;
+        Optional<String> id = Optional.of(identified.getRequestId());
+        return new Attempts<>(brokers, SessionServiceGrpc.getAssignSessionMethod(), identified, id, List.of())
+                .start(timeout, assignments::assign);
     }
 
     /**
