@@ -82,6 +82,10 @@ final class AttemptQueue {
         return waiting.isEmpty();
     }
 
+    synchronized int size() {
+        return waiting.size();
+    }
+
     private static int size(Attempt attempt) {
         return LogEntryCodec.sizeInEntry(attempt.envelope());
     }

@@ -5,28 +5,52 @@ import io.usher.node.replication.AttemptFailure;
 import io.usher.node.replication.BatchSettings;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.codec.LogEntryCodec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Combines commands into log entries on the primary. Commands that arrive while the entries in flight wait for their
- * commit form the next entry; no command waits for a timer. Thread-safe.
+ * commit form the next entry. Only under load does an entry linger for more: each costs every broker as much as some
+ * ten commands in it. Thread-safe.
  */
 public final class Batcher implements EntryResults {
+
+    /** An entry of so many commands is a sign of load. */
+    static final int LINGER_FROM = 16;
+
+    private static final Duration LINGER = Duration.ofMillis(4);
 
     private final Consensus consensus;
     private final BatchSettings settings;
     private final Executor replies;
+    private final Executor afterLinger;
     private final AttemptQueue queue;
     private final Map<Long, List<Attempt>> inFlight = new ConcurrentHashMap<>();
     private int slotsTaken;
     private long lastKey;
+    /** The key of the entry after which the next one lingers. */
+    private long lingersAfter;
+    /** How many commands the next entry waits for; 0 when it does not linger. */
+    private int awaited;
 
     /** @param replies runs the continuations of callers, so that the thread that applies can continue */
     public Batcher(Consensus consensus, BatchSettings settings, Executor replies) {
+        this(
+                consensus,
+                settings,
+                replies,
+                CompletableFuture.delayedExecutor(LINGER.toNanos(), TimeUnit.NANOSECONDS, replies));
+    }
+
+    /** @param afterLinger runs a task when the longest time to linger is over */
+    Batcher(Consensus consensus, BatchSettings settings, Executor replies, Executor afterLinger) {
+        this.afterLinger = afterLinger;
         this.consensus = consensus;
         this.settings = settings;
         this.replies = replies;
@@ -108,10 +132,27 @@ public final class Batcher implements EntryResults {
             // The entry was given up before; its callers retry and get the same answers.
             return;
         }
+        if (batch.size() >= LINGER_FROM) {
+            linger(key, batch.size());
+        }
         freeSlot();
         replies.execute(() -> {
             appendNext();
             answer(batch, outcomes);
+        });
+    }
+
+    /** Callers with a bound on their open calls ask again as soon as they are answered. */
+    private void linger(long key, int answered) {
+        synchronized (this) {
+            lingersAfter = key;
+            awaited = Math.min(queue.size() + answered, settings.maxCommands());
+        }
+        afterLinger.execute(() -> {
+            synchronized (this) {
+                awaited = lingersAfter == key ? 0 : awaited;
+            }
+            appendNext();
         });
     }
 
@@ -127,9 +168,10 @@ public final class Batcher implements EntryResults {
     }
 
     private synchronized boolean takeSlot() {
-        if (slotsTaken >= settings.entriesInFlight()) {
+        if (slotsTaken >= settings.entriesInFlight() || queue.size() < awaited) {
             return false;
         }
+        awaited = 0;
         slotsTaken++;
         return true;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -77,7 +78,8 @@ public final class RaftNode implements AutoCloseable {
         requireFree(group.bindAddress(group.listening().raftAddress()));
         RaftGroupId groupId = RaftGroupId.valueOf(storage.group());
         VoteRequests votes = new VoteRequests();
-        RaftServer server = server(settings, storage, stateMachine, votes);
+        RaftServer server =
+                server(settings, storage, stateMachine, RaftSettings.parameters(group, votes, consensus::followsIn));
         RaftElections elections = new RaftElections(server, groupId, group.self());
         RaftNode node = new RaftNode(server, stateMachine, consensus, groupId, elections);
         try {
@@ -95,7 +97,10 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private static RaftServer server(
-            ReplicationSettings settings, StorageDirectory storage, BrokerStateMachine stateMachine, VoteRequests votes)
+            ReplicationSettings settings,
+            StorageDirectory storage,
+            BrokerStateMachine stateMachine,
+            Parameters parameters)
             throws IOException {
         PeerGroup group = settings.group();
         RaftGroupId groupId = RaftGroupId.valueOf(storage.group());
@@ -109,7 +114,7 @@ public final class RaftNode implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(stateMachine)
                 .setProperties(RaftSettings.properties(settings, raftDirectory))
-                .setParameters(RaftSettings.parameters(group, votes))
+                .setParameters(parameters)
                 .build();
         RaftSettings.setAppendTimeout(server);
         return server;

@@ -4,6 +4,8 @@ import io.usher.node.replication.ElectionSettings;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.PeerTlsFiles;
 import io.usher.node.replication.ReplicationSettings;
+import io.usher.node.replication.ratisfixes.InlineAppends;
+import io.usher.node.replication.ratisfixes.InlineReplies;
 import io.usher.node.replication.ratisfixes.PacedAppends;
 import io.usher.node.replication.ratisfixes.VoteRequests;
 import io.usher.node.tls.ReloadedTls;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.RaftConfigKeys;
@@ -196,9 +199,10 @@ final class RaftSettings {
      * Settings that are objects and not options.
      *
      * @param votes receives the requests for votes
+     * @param followsIn whether this broker is a follower in a term
      * @throws IOException when certificates cannot be used
      */
-    static Parameters parameters(PeerGroup group, VoteRequests votes) throws IOException {
+    static Parameters parameters(PeerGroup group, VoteRequests votes, LongPredicate followsIn) throws IOException {
         Parameters parameters = new Parameters();
         Predicate<SSLSession> isRevoked = session -> false;
         if (group.tls().isPresent()) {
@@ -209,7 +213,12 @@ final class RaftSettings {
                     new GrpcTlsConfig(ReloadedTls.key(files.certificateChain(), files.privateKey()), trust, true));
             isRevoked = trust::isRevoked;
         }
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new PeerPortGuard(votes, isRevoked));
+        PeerPortGuard guard = new PeerPortGuard(votes, isRevoked);
+        InlineAppends appends = new InlineAppends(followsIn);
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (port, types) -> guard.customize(port.callExecutor(appends).intercept(appends), types));
+        InlineReplies.install();
         return parameters;
     }
 

@@ -111,6 +111,12 @@ public final class RatisConsensus implements Consensus {
         return division.map(open -> open.getInfo().getCurrentTerm()).orElse(-1L);
     }
 
+    boolean followsIn(long term) {
+        return division.map(RaftServer.Division::getInfo)
+                .filter(info -> info.isFollower() && info.getCurrentTerm() == term)
+                .isPresent();
+    }
+
     @Override
     public OptionalLong term() {
         // Before it runs, Ratis has not read its last term from disk.

@@ -11,6 +11,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +19,12 @@ import org.jspecify.annotations.Nullable;
  * its thread then waits until the large request has left, and sends no heartbeats meanwhile: the other broker seems
  * lost, its connections are reopened, and the request starts again, for ever. Also replaces a connection over which no
  * entries are answered ({@link AppendStall}). Can go when {@code SlowLineTest} and {@code DeadConnectionTest} pass
- * without it. Ratis creates this type from the name of the class.
+ * without it. Sends {@link CommitNotice}s, too. Ratis creates this type from the name of the class.
  */
 public final class PacedAppends implements RpcType {
 
     /** More than a full batch of usual commands has, so that these follow each other without a pause. */
     private static final int LARGE_BYTES = 128 << 10;
-
-    /** A reply that arrives just before the wait begins does not end it, so the wait is short. */
-    private static final long LONGEST_WAIT_MILLIS = 10;
 
     @Override
     public String name() {
@@ -43,10 +41,12 @@ public final class PacedAppends implements RpcType {
         };
     }
 
-    /** Sends the log to one broker. Its own thread alone calls the methods that are overridden here. */
+    /** Sends the log to one broker. Other threads only notify it. */
     private static final class Appender extends GrpcLogAppender {
 
         private final AppendStall stall = new AppendStall();
+        private final CommitNotice notice = new CommitNotice(System.nanoTime());
+        private final AwaitForSignal signal = new KeptSignal(this);
         private int lastBytes;
 
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
@@ -68,16 +68,52 @@ public final class PacedAppends implements RpcType {
             if (!heartbeat && isLargeUnderWay() && getHeartbeatWaitTimeMs() > 0) {
                 return null;
             }
-            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || isLargeUnderWay());
+            boolean isNotice = isNoticeDue();
+            AppendEntriesRequestProto request =
+                    super.newAppendEntriesRequest(callId, heartbeat || isNotice || isLargeUnderWay());
             if (request != null && request.getEntriesCount() > 0) {
                 lastBytes = request.getSerializedSize();
+                notice.entriesSent(System.nanoTime());
+            } else if (request != null && isNotice) {
+                notice.told(request.getLeaderCommit());
             }
             return request;
         }
 
         @Override
         public long getWaitTimeMs() {
-            return isLargeUnderWay() ? Math.min(getHeartbeatWaitTimeMs(), LONGEST_WAIT_MILLIS) : super.getWaitTimeMs();
+            long forEntries = notice.waitMillis(System.nanoTime());
+            long usual = isLargeUnderWay() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+            if (forEntries > 0) {
+                return Math.min(usual, forEntries);
+            }
+            return isNoticeDue() ? 0 : usual;
+        }
+
+        /**
+         * Ratis wakes the thread for every reply and every commit, four times for one entry. While it waits for the
+         * next entry it wakes by itself soon enough for all that.
+         */
+        @Override
+        public void notifyLogAppender() {
+            if (notice.waitMillis(System.nanoTime()) == 0 || (isRunning() && shouldSendAppendEntries())) {
+                signal.signal();
+            }
+        }
+
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
+        }
+
+        /** A secondary takes the commit index from a heartbeat only when no entries are under way. */
+        private boolean isNoticeDue() {
+            return !hasPendingDataRequests()
+                    && !hasAppendEntries()
+                    && notice.isDue(
+                            System.nanoTime(),
+                            getRaftLog().getLastCommittedIndex(),
+                            getFollower().getCommitIndex());
         }
 
         private boolean isLargeUnderWay() {

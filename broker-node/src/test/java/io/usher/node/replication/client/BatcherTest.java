@@ -187,4 +187,40 @@ class BatcherTest {
         consensus.commit(replica, batcher);
         assertThat(results).containsExactly(new AttemptResult.Failed(AttemptFailure.OUTCOME_UNKNOWN));
     }
+
+    @Test
+    void afterAFullEntryWaitsUntilItsCallersHaveAskedAgain() {
+        Batcher batcher = afterAFullEntry(new ArrayList<>());
+        offer(batcher, Batcher.LINGER_FROM - 1);
+        assertThat(sizesInFlight()).isEmpty();
+        offer(batcher, 1);
+        assertThat(sizesInFlight()).containsExactly(Batcher.LINGER_FROM);
+    }
+
+    @Test
+    void lingersNoLongerThanItsTimerAndNotAfterASmallEntry() {
+        List<Runnable> timers = new ArrayList<>();
+        Batcher batcher = afterAFullEntry(timers);
+        offer(batcher, 2);
+        timers.remove(0).run();
+        assertThat(sizesInFlight()).containsExactly(2);
+        consensus.commit(replica, batcher);
+        offer(batcher, 1);
+        assertThat(sizesInFlight()).containsExactly(1);
+        assertThat(timers).isEmpty();
+    }
+
+    private Batcher afterAFullEntry(List<Runnable> timers) {
+        Batcher batcher = new Batcher(consensus, BatchSettings.DEFAULTS, Runnable::run, timers::add);
+        offer(batcher, 1 + Batcher.LINGER_FROM);
+        consensus.commit(replica, batcher);
+        consensus.commit(replica, batcher);
+        return batcher;
+    }
+
+    private void offer(Batcher batcher, int attempts) {
+        for (int i = 0; i < attempts; i++) {
+            batcher.offer(attempt(SOON));
+        }
+    }
 }
