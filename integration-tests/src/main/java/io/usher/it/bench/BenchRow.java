@@ -31,6 +31,7 @@ record BenchRow(Subject subject, int inFlight, Servers servers, IntFunction<Targ
         rows.add(Subject.ETCD_PUT, USUAL_IN_FLIGHT, peers.etcd(), EtcdCluster::puts);
         rows.add(Subject.ASSIGNMENT, USUAL_IN_FLIGHT, own, UsherSite::assignments);
         rows.add(Subject.ASSIGNMENT_BESIDE, USUAL_IN_FLIGHT, peers.beside(), UsherSite::assignments);
+        rows.add(Subject.ASSIGNMENT_ON_A_STREAM, USUAL_IN_FLIGHT, own, StreamTarget::to);
         rows.add(Subject.POSTGRES, USUAL_IN_FLIGHT, peers.postgres(), (it, calls) -> PostgresBroker.single(it));
         rows.add(
                 Subject.POSTGRES_BATCHED, USUAL_IN_FLIGHT, peers.postgres(), (it, calls) -> PostgresBroker.batched(it));

@@ -22,6 +22,8 @@ record BenchSample(Subject subject, int inFlight, int round, Measured measured, 
         ASSIGNMENT,
         /** The same, asked of another installation. */
         ASSIGNMENT_BESIDE,
+        /** The same assignment over StreamAssignments, asked of the primary. */
+        ASSIGNMENT_ON_A_STREAM,
         /** Linearizable GetSession, asked of the primary. */
         READ,
         /** The same, asked of another installation. */
@@ -47,7 +49,7 @@ record BenchSample(Subject subject, int inFlight, int round, Measured measured, 
         }
 
         boolean isAssignment() {
-            return this == ASSIGNMENT || this == ASSIGNMENT_BESIDE;
+            return this == ASSIGNMENT || this == ASSIGNMENT_BESIDE || this == ASSIGNMENT_ON_A_STREAM;
         }
 
         String title() {

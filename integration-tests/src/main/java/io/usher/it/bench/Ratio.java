@@ -49,6 +49,7 @@ record Ratio(String description, Figure upper, Figure lower, boolean moreIsBette
                             processorTime(ASSIGNMENT, USUAL_IN_FLIGHT),
                             processorTime(ETCD_PUT, USUAL_IN_FLIGHT))
                     .goal(0.3),
+            rates("     assignments on a stream to calls", Subject.ASSIGNMENT_ON_A_STREAM, ASSIGNMENT, USUAL_IN_FLIGHT),
             rates("     assignments to those beside", ASSIGNMENT, ASSIGNMENT_BESIDE, USUAL_IN_FLIGHT),
             rates("     the same, 1 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 1),
             rates("     the same, 64 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 64),

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Sends assignments to one broker as a gateway does: on a stream, with a deadline and a request id for each. */
-final class StreamTarget implements Target, AutoCloseable {
+final class StreamTarget implements Target {
 
     /** As many as a broker works on for one stream. */
     private static final int PER_STREAM = 256;
@@ -39,6 +39,11 @@ final class StreamTarget implements Target, AutoCloseable {
                         .disableRetry()
                         .build())
                 .toList();
+    }
+
+    /** Returns a target for assignments of new users at the primary of a site. */
+    static StreamTarget to(UsherSite site, int inFlight) {
+        return new StreamTarget(site.primary(), inFlight, site::assignment);
     }
 
     @Override
