@@ -16,6 +16,9 @@ public record Fingerprint(long value) {
     /** Length of a fingerprint in a ticket, in bytes. */
     public static final int BYTES = Long.BYTES;
 
+    /** A digest is for one thread at a time, and a new one is larger than a ticket. */
+    private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Fingerprint::digest);
+
     /** Returns the fingerprint of a name, taken as UTF-8. */
     public static Fingerprint of(String name) {
         return new Fingerprint(
@@ -23,8 +26,12 @@ public record Fingerprint(long value) {
     }
 
     static byte[] sha256(byte[] input) {
+        return DIGESTS.get().digest(input);
+    }
+
+    private static MessageDigest digest() {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(input);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform must have SHA-256", e);
         }

@@ -1,15 +1,12 @@
 package io.usher.node.api.call;
 
 import io.usher.core.command.Answer.Granted;
-import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.node.api.mapping.AnswerForms;
 import io.usher.node.api.mapping.SessionMapping;
 import io.usher.node.replication.Freshness;
-import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.Assignment;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -24,20 +21,14 @@ public final class Assignments {
     }
 
     public CompletionStage<Assignment> of(Call call, Granted granted, ResourceId resource, AnswerForms forms) {
-        return tickets.of(call, granted)
-                .thenCombine(
-                        resource(call, resource, forms),
-                        (ticket, found) -> forms.addTo(SessionMapping.toProto(granted, ticket), granted.user(), found));
-    }
-
-    /**
-     * Reads the resource for formats that name it; linearizable, since this broker may not have applied the assignment
-     * yet.
-     */
-    private static CompletionStage<Optional<Resource>> resource(Call call, ResourceId resource, AnswerForms forms) {
-        return forms.needResource()
-                ? call.read(Freshness.LINEARIZABLE, view -> view.resource(resource))
-                        .thenApply(ReadResult::value)
-                : CompletableFuture.completedFuture(Optional.empty());
+        CompletionStage<String> ticket = tickets.of(call, granted);
+        if (!forms.needResource()) {
+            return ticket.thenApply(
+                    text -> forms.addTo(SessionMapping.toProto(granted, text), granted.user(), Optional.empty()));
+        }
+        // Linearizable, since this broker may not have applied the assignment yet.
+        return ticket.thenCombine(
+                call.read(Freshness.LINEARIZABLE, view -> view.resource(resource)),
+                (text, found) -> forms.addTo(SessionMapping.toProto(granted, text), granted.user(), found.value()));
     }
 }

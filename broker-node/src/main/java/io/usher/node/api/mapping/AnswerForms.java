@@ -15,13 +15,17 @@ import java.util.Set;
 /** The requested formats of an assignment for existing RDP clients. */
 public record AnswerForms(Set<AnswerFormat> wanted) {
 
+    private static final AnswerForms NONE = new AnswerForms(Set.of());
+
     public AnswerForms {
         wanted = Set.copyOf(wanted);
     }
 
     /** Reads the request; throws {@link InvalidFieldsException}. */
     public static AnswerForms of(AssignSessionRequest request) {
-        return new FieldChecks().required("formats", () -> new AnswerForms(formats(request.getFormatsList())));
+        return request.getFormatsCount() == 0
+                ? NONE
+                : new FieldChecks().required("formats", () -> new AnswerForms(formats(request.getFormatsList())));
     }
 
     /** Reads the request; throws {@link InvalidFieldsException}. */

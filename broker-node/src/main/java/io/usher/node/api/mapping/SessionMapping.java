@@ -61,14 +61,15 @@ public final class SessionMapping {
         if (request.getPrelaunch() && request.hasMaxWait()) {
             checks.violate("prelaunch", "must not be set together with max_wait, found both");
         }
-        return checks.result(() -> new AssignSession(
-                facts.get().user(),
+        UserFacts told = checks.result(facts);
+        return new AssignSession(
+                told.user(),
                 resource.get(),
-                facts.get().client(),
-                facts.get().groups(),
+                told.client(),
+                told.groups(),
                 wait.get(),
                 request.getPrelaunch(),
-                request.getUseKnownGroups()));
+                request.getUseKnownGroups());
     }
 
     /** Reads a filter by state; empty for all. */
@@ -105,7 +106,7 @@ public final class SessionMapping {
 
     /** Returns the assignment with its ticket. */
     public static Assignment toProto(Granted granted, String ticket) {
-        return Assignment.newBuilder()
+        Assignment.Builder builder = Assignment.newBuilder()
                 .setSession(Names.of(granted.session()))
                 .setHost(Names.of(granted.host()))
                 .setEndpoint(granted.endpoint())
@@ -114,10 +115,9 @@ public final class SessionMapping {
                 .setTicketExpireTime(Times.of(granted.expires()))
                 .setRule(RULES.toProto(granted.rule()))
                 .setDecision(Names.ofDecision(granted.fence().position()))
-                .addAllWarnings(
-                        granted.warnings().stream().map(LimitMapping::toProto).toList())
-                .addAllRoutes(RouteMapping.toProto(granted))
-                .build();
+                .addAllRoutes(RouteMapping.toProto(granted));
+        granted.warnings().forEach(warning -> builder.addWarnings(LimitMapping.toProto(warning)));
+        return builder.build();
     }
 
     public static io.usher.proto.v1.Session toProto(Session session) {

@@ -71,6 +71,9 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
 
     /** Sorted and without duplicates: the same groups in another order are the same request. */
     public static List<GroupName> groups(List<String> names) {
+        if (names.isEmpty()) {
+            return List.of();
+        }
         SortedSet<GroupName> groups = new TreeSet<>();
         names.forEach(name -> groups.add(group(name)));
         return AssignSession.requireGroups(List.copyOf(groups));
