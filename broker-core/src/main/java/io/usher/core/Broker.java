@@ -63,8 +63,9 @@ public final class Broker {
         Ruling ruling = ActionSettlement.complete(view(), context, decided);
         // The former values are gone once the events are written.
         List<AuditEntry> audit = ruling.audit().isEmpty()
-                ? AuditWriter.entry(view(), context, command, ruling.reply(), ruling.events()).stream()
-                        .toList()
+                ? AuditWriter.entry(view(), context, command, ruling.reply(), ruling.events())
+                        .map(List::of)
+                        .orElse(List.of())
                 : ruling.audit();
         ledger.write(context, ruling.events());
         audit.forEach(ledger::record);

@@ -44,6 +44,6 @@ final class ResourceUse {
     }
 
     private boolean isOpenIn(List<Session> others) {
-        return others.stream().anyMatch(session -> session.hasOpened(resource));
+        return !others.isEmpty() && others.stream().anyMatch(session -> session.hasOpened(resource));
     }
 }

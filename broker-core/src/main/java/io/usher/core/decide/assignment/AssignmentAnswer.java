@@ -12,11 +12,13 @@ import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.Resource;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Grant;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.LimitKind;
+import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
@@ -80,9 +82,10 @@ final class AssignmentAnswer {
 
     Ruling grant(Session session, Host host, Resource resource, Decision decision, List<Event> events) {
         Grant grant = session.grant();
+        UserName user = session.user();
         Granted granted = new Granted(
                 session.id(),
-                session.user(),
+                user,
                 host.id(),
                 host.registration().endpoint(),
                 grant.incarnation(),
@@ -91,9 +94,12 @@ final class AssignmentAnswer {
                 decision.rule(),
                 warnings(decision.limits()),
                 NearestRoutes.of(view, host, resource));
+        Optional<QueueEntry> place = QueueAdmission.placeOf(view, user, resource.id());
+        if (place.isEmpty()) {
+            return new Ruling(granted, events);
+        }
         List<Event> all = new ArrayList<>(events);
-        QueueAdmission.placeOf(view, session.user(), resource.id())
-                .ifPresent(place -> all.add(new QueueLeft(place, context.now(), granted)));
+        all.add(new QueueLeft(place.get(), context.now(), granted));
         return new Ruling(granted, all);
     }
 

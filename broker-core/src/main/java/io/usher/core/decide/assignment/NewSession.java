@@ -72,11 +72,10 @@ final class NewSession {
         }
         UsageLimits limits = new UsageLimits(view, command.user(), resource);
         List<LimitFinding> everywhere = limits.everywhere();
-        Optional<LimitFinding> refusing = everywhere.stream()
-                .filter(finding -> finding.policy().refuses())
-                .findFirst();
-        if (refusing.isPresent()) {
-            return answer.overLimit(command, everywhere, refusing.get(), access);
+        for (LimitFinding finding : everywhere) {
+            if (finding.policy().refuses()) {
+                return answer.overLimit(command, everywhere, finding, access);
+            }
         }
         PoolSearch search = search(command, resource, limits);
         List<LimitFinding> reached = new ArrayList<>(everywhere);

@@ -197,7 +197,7 @@ record PoolSearch(
      *     list
      */
     private static List<VerdictCount> sum(List<VerdictCount> earlier, List<VerdictCount> found) {
-        if (earlier.isEmpty() && found.stream().allMatch(count -> count.hosts() > 0)) {
+        if (earlier.isEmpty() && hasHostsInEach(found)) {
             return found;
         }
         Map<Verdict, Integer> hosts = new EnumMap<>(Verdict.class);
@@ -207,6 +207,15 @@ record PoolSearch(
         return hosts.entrySet().stream()
                 .map(count -> new VerdictCount(count.getKey(), count.getValue()))
                 .toList();
+    }
+
+    private static boolean hasHostsInEach(List<VerdictCount> counts) {
+        for (VerdictCount count : counts) {
+            if (count.hosts() == 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static List<CandidateVerdict> joined(List<CandidateVerdict> first, List<CandidateVerdict> then) {

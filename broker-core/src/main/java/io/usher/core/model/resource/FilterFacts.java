@@ -24,8 +24,9 @@ public record FilterFacts(String user, List<String> groups, ClientInfo client, L
     /** The data of a request. */
     public static FilterFacts of(
             NameForm names, UserName user, List<GroupName> groups, ClientInfo client, LogTime now) {
-        List<String> forms =
-                groups.stream().map(group -> names.group(group.value())).toList();
+        List<String> forms = groups.isEmpty()
+                ? List.of()
+                : groups.stream().map(group -> names.group(group.value())).toList();
         return new FilterFacts(names.user(user), forms, client, now, names);
     }
 }

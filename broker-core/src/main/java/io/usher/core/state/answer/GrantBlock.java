@@ -30,6 +30,8 @@ final class GrantBlock implements AnswerBlock {
     private static final int BYTES = 1 << 16;
 
     /** Separator of texts, none of which may contain control characters. */
+    private static final int USUAL_LENGTH = 128;
+
     private static final String END = "\n";
 
     // Fields before the texts: time of the answer, fingerprint, three positions, expiry of the ticket, and length of
@@ -52,7 +54,8 @@ final class GrantBlock implements AnswerBlock {
      * value.
      */
     static byte[] texts(RequestId request, Granted granted) {
-        StringBuilder texts = new StringBuilder(request.value())
+        StringBuilder texts = new StringBuilder(USUAL_LENGTH)
+                .append(request.value())
                 .append(END)
                 .append(granted.user().value())
                 .append(END)

@@ -34,8 +34,11 @@ public final class CanonicalEncoder {
         }
     };
 
+    private static final Object[] NO_ARGUMENTS = {};
+
     // Holds most commands whole; larger ones go through in pieces.
     private static final int BUFFER_BYTES = 512;
+    private static final int NUMBER_BYTES = 1 + Long.BYTES;
 
     private final MessageDigest digest;
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -98,7 +101,7 @@ public final class CanonicalEncoder {
         writeText('r', named.getSimpleName());
         for (Component component : COMPONENTS.get(composite.getClass())) {
             try {
-                writeComponent(component, component.accessor().invoke(composite));
+                writeComponent(component, component.accessor().invoke(composite, NO_ARGUMENTS));
             } catch (IllegalAccessException | InvocationTargetException e) {
                 throw new IllegalStateException("cannot read " + component.accessor(), e);
             }
@@ -122,6 +125,11 @@ public final class CanonicalEncoder {
     }
 
     private void writeText(char type, String text) {
+        if (text.length() <= buffer.length - used - NUMBER_BYTES && copyAscii(text, used + NUMBER_BYTES)) {
+            writeNumber(type, text.length());
+            used += text.length();
+            return;
+        }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         writeNumber(type, bytes.length);
         if (bytes.length > buffer.length - used) {
@@ -135,8 +143,18 @@ public final class CanonicalEncoder {
         }
     }
 
+    /** Most texts need no encoding, and so no array of their own. False when this one does. */
+    private boolean copyAscii(String text, int at) {
+        int all = 0;
+        for (int i = 0; i < text.length(); i++) {
+            all |= text.charAt(i);
+            buffer[at + i] = (byte) text.charAt(i);
+        }
+        return all <= Byte.MAX_VALUE;
+    }
+
     private void writeNumber(char type, long number) {
-        if (buffer.length - used < 1 + Long.BYTES) {
+        if (buffer.length - used < NUMBER_BYTES) {
             flush();
         }
         buffer[used++] = (byte) type;
