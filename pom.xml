@@ -644,6 +644,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A second build, for its checks alone, that writes to no file of the first: scripts/test runs both at once. -->
+      <id>beside</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <exec.skip>true</exec.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+      </properties>
+      <build>
+        <directory>${maven.multiModuleProjectDirectory}/.usher/checks/${project.artifactId}</directory>
+      </build>
+    </profile>
+    <profile>
       <!-- A newer javac must find nothing that the one of JDK 17, which does not know this check, lets pass. -->
       <id>newer-javac</id>
       <activation>
