@@ -1,67 +1,57 @@
 package io.usher.node.api;
 
+import io.usher.node.pki.Authority;
 import java.io.IOException;
-import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A certificate that is its own authority, as PEM files, made by the keytool of the JDK. */
+/** A certificate for the loopback address that is its own authority, as PEM files. */
 public record SelfSigned(Path certificate, Path key) {
 
-    private static final String PASSWORD = "for-tests";
-
-    public static SelfSigned create(Path directory, String name) throws IOException, InterruptedException {
-        Path store = directory.resolve(name + ".p12");
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        Process process = new ProcessBuilder(List.of(
-                        keytool.toString(),
-                        "-genkeypair",
-                        "-alias",
-                        name,
-                        "-keyalg",
-                        "EC",
-                        "-groupname",
-                        "secp256r1",
-                        "-dname",
-                        "CN=" + name,
-                        "-ext",
-                        "SAN=dns:localhost,ip:127.0.0.1",
-                        "-ext",
-                        "BC:critical=ca:true",
-                        "-validity",
-                        "2",
-                        "-storetype",
-                        "PKCS12",
-                        "-storepass",
-                        PASSWORD,
-                        "-keystore",
-                        store.toString()))
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("keytool failed: " + said);
-        }
-        return export(store, directory, name);
+    public static SelfSigned create(Path directory, String name) throws IOException {
+        KeyPair keys = Authority.newKeys();
+        return new SelfSigned(
+                pem(directory.resolve(name + ".crt"), "CERTIFICATE", certify(keys, new X500Name("CN=" + name))),
+                pem(
+                        directory.resolve(name + ".key"),
+                        "PRIVATE KEY",
+                        keys.getPrivate().getEncoded()));
     }
 
-    private static SelfSigned export(Path file, Path directory, String name) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(in, PASSWORD.toCharArray());
-            byte[] key = store.getKey(name, PASSWORD.toCharArray()).getEncoded();
-            return new SelfSigned(
-                    pem(
-                            directory.resolve(name + ".crt"),
-                            "CERTIFICATE",
-                            store.getCertificate(name).getEncoded()),
-                    pem(directory.resolve(name + ".key"), "PRIVATE KEY", key));
-        } catch (GeneralSecurityException e) {
+    private static byte[] certify(KeyPair keys, X500Name self) throws IOException {
+        Instant now = Instant.now();
+        GeneralName[] loopback = {
+            new GeneralName(GeneralName.dNSName, "localhost"), new GeneralName(GeneralName.iPAddress, "127.0.0.1")
+        };
+        try {
+            return new JcaX509v3CertificateBuilder(
+                            self,
+                            new BigInteger(63, new SecureRandom()),
+                            Date.from(now),
+                            Date.from(now.plus(Duration.ofDays(2))),
+                            self,
+                            keys.getPublic())
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                    .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(loopback))
+                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
+                    .getEncoded();
+        } catch (OperatorCreationException e) {
             throw new IOException(e);
         }
     }

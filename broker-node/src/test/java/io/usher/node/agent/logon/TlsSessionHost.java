@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.api.SelfSigned;
+import io.usher.node.pki.Credentials;
+import io.usher.node.pki.PemFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
@@ -36,10 +39,13 @@ public final class TlsSessionHost implements AutoCloseable {
     }
 
     /** Shows a new certificate from now on, and returns its SHA-256. */
-    public byte[] renew(Path folder, String name) throws IOException, InterruptedException, GeneralSecurityException {
+    public byte[] renew(Path folder, String name) throws IOException, GeneralSecurityException {
         SelfSigned.create(folder, name);
+        Credentials own = PemFiles.read(folder, name);
         char[] password = "for-tests".toCharArray();
-        KeyStore store = KeyStore.getInstance(folder.resolve(name + ".p12").toFile(), password);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry(name, own.key(), password, new Certificate[] {own.certificate()});
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, password);
         SSLContext context = SSLContext.getInstance("TLS");
