@@ -155,7 +155,7 @@ public final class BrokerMetrics implements MultiCollector {
                         status.disk().free())
                 .add(
                         "usher_warnings",
-                        "What 'usher cluster status' tells to mend on this broker.",
+                        "Problems of this broker that 'usher cluster status' shows.",
                         status.warnings().size());
         addSilence(gauges, status.peers());
         if (status.role() == Role.PRIMARY) {

@@ -25,7 +25,6 @@ public final class ClusterBuilder {
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:+UseTransparentHugePages"));
 
     private final Map<String, String> settings = new TreeMap<>();
-    private final Map<String, List<String>> jvmOptionsOfOne = new TreeMap<>();
 
     ClusterBuilder() {}
 
@@ -74,12 +73,6 @@ public final class ClusterBuilder {
     /** Adds to the command line of every broker's JVM; later options win. */
     public ClusterBuilder withJvmOptions(String... options) {
         jvmOptions.addAll(List.of(options));
-        return this;
-    }
-
-    /** Adds to the command line of one broker's JVM. */
-    public ClusterBuilder withJvmOptionsOf(String broker, String... options) {
-        jvmOptionsOfOne.computeIfAbsent(broker, id -> new ArrayList<>()).addAll(List.of(options));
         return this;
     }
 
@@ -132,7 +125,6 @@ public final class ClusterBuilder {
     private ServerProcess.Launch launch(
             BrokerAddress address, List<BrokerAddress> peers, Optional<Network> network, Path folder) {
         List<String> options = new ArrayList<>(jvmOptions);
-        options.addAll(jvmOptionsOfOne.getOrDefault(address.id(), List.of()));
         network.ifPresent(links -> options.add(links.jvmOption(address, folder)));
         return new ServerProcess.Launch(installation.orElseGet(Installation::ofThisBuild), options, settings, peers);
     }

@@ -32,8 +32,6 @@ public record SessionPolicy(
 
     /** One session per user, the default. */
     public static final SessionPolicy ONE_PER_USER = new SessionPolicy(true, Optional.empty(), UserLimit.NONE);
-    /** Any number of sessions per user. */
-    public static final SessionPolicy SEVERAL = new SessionPolicy(false, Optional.empty(), UserLimit.NONE);
 
     public SessionPolicy {
         Range.require("time for which prelaunched sessions are held", prelaunchHold, MIN_HOLD, MAX_HOLD);
