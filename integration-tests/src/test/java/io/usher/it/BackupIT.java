@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.usher.it.client.CallingClient;
-import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
@@ -20,12 +20,9 @@ import io.usher.proto.v1.BrokerStatus.Role;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.SessionServiceGrpc;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -50,13 +47,13 @@ class BackupIT {
         List<Assignment> before = setUpAndAssign(old);
         SteadyCalls people = site.keep(new SteadyCalls(old.client(), old.endpoints()));
 
-        Printed saved = usher(
+        CommandResult saved = usher(
                 "backup", "save", backup.toString(), server(old.secondaries().get(0)));
 
         people.close();
-        assertThat(saved.exit()).as(saved.text()).isZero();
+        assertThat(saved.status()).as(saved.output()).isZero();
         assertThat(people.failures()).isEmpty();
-        assertThat(usher("backup", "verify", backup.toString()).text()).isEqualTo(saved.text());
+        assertThat(usher("backup", "verify", backup.toString()).output()).isEqualTo(saved.output());
         old.brokers().forEach(ServerProcess::kill);
 
         TestCluster anew = site.startBeside(
@@ -83,22 +80,22 @@ class BackupIT {
                 List.of(cluster.awaitPrimary(), cluster.secondaries().get(0));
         ServerProcess left = cluster.secondaries().get(1);
         String configuration = "--config=" + left.folder().resolve("broker.yaml");
-        Printed running = usher("site", "recover", configuration, "--i-accept-data-loss");
-        assertThat(running.exit()).isEqualTo(1);
-        assertThat(running.text()).contains("is in use by another broker process; stop it first");
+        CommandResult running = usher("site", "recover", configuration, "--i-accept-data-loss");
+        assertThat(running.status()).isEqualTo(1);
+        assertThat(running.output()).contains("is in use by another broker process; stop it first");
         left.kill();
-        Printed early = usher("site", "recover", configuration, "--i-accept-data-loss");
-        assertThat(early.text()).contains(": it is not gone. With a majority left start this broker as ever");
+        CommandResult early = usher("site", "recover", configuration, "--i-accept-data-loss");
+        assertThat(early.output()).contains(": it is not gone. With a majority left start this broker as ever");
         dead.forEach(cluster::forget);
 
-        Printed look = usher("site", "recover", configuration, "--dry-run");
-        assertThat(look.text()).contains("members      b1 ", USERS + " live sessions", "nothing was changed");
-        Printed careless = usher("site", "recover", configuration);
-        assertThat(careless.exit()).isEqualTo(4);
-        assertThat(careless.text())
+        CommandResult look = usher("site", "recover", configuration, "--dry-run");
+        assertThat(look.output()).contains("members      b1 ", USERS + " live sessions", "nothing was changed");
+        CommandResult careless = usher("site", "recover", configuration);
+        assertThat(careless.status()).isEqualTo(4);
+        assertThat(careless.output())
                 .contains("all changes of site it that ", " never got would be lost", "--i-accept-data-loss");
-        Printed done = usher("site", "recover", configuration, "--i-accept-data-loss");
-        assertThat(done.exit()).as(done.text()).isZero();
+        CommandResult done = usher("site", "recover", configuration, "--i-accept-data-loss");
+        assertThat(done.status()).as(done.output()).isZero();
         left.start();
         cluster.awaitPrimary();
 
@@ -127,7 +124,7 @@ class BackupIT {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         List<Assignment> before = setUpAndAssign(cluster);
         ServerProcess lost = cluster.secondaries().get(0);
-        assertThat(usher("backup", "save", backup.toString(), server(lost)).exit())
+        assertThat(usher("backup", "save", backup.toString(), server(lost)).status())
                 .isZero();
         lost.kill();
         // Its disk is lost.
@@ -186,26 +183,11 @@ class BackupIT {
                 .getAssignment();
     }
 
-    private record Printed(int exit, String text) {}
-
     private static String server(ServerProcess broker) {
         return "--server=" + broker.endpoint().address();
     }
 
-    /** Runs the command line, and returns all that it printed. */
-    private static Printed usher(String... arguments) {
-        List<String> command =
-                Installation.ofThisBuild().command(List.of("-XX:TieredStopAtLevel=1"), Arrays.asList(arguments));
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            return new Printed(process.exitValue(), text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError("interrupted", e);
-        }
+    private static CommandResult usher(String... arguments) {
+        return CommandResult.of(List.of(arguments));
     }
 }

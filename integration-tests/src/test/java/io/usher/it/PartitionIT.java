@@ -57,7 +57,17 @@ class PartitionIT {
     }
 
     @Test
-    void aPrimaryThatIsCutOffRefusesAndNeverLiesWhileTheOthersGoOn() {
+    void keepsEveryPromiseOverBadLinksAndWhenThePrimaryIsCutOff() {
+        linksThatBreakAndDelayCostTimeAndNothingElse();
+        aPrimaryThatIsCutOffRefusesAndNeverLiesWhileTheOthersGoOn();
+        people.close();
+        Result result = run.finish();
+
+        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        assertThat(result.coverage().terms()).as("terms in the log").isGreaterThan(1);
+    }
+
+    private void aPrimaryThatIsCutOffRefusesAndNeverLiesWhileTheOthersGoOn() {
         ServerProcess minority = cluster.awaitPrimary();
         RecordingClient alone =
                 new RecordingClient("alone", cluster.client(List.of(minority.endpoint())), run.recorder());
@@ -75,11 +85,6 @@ class PartitionIT {
 
         cluster.heal();
         awaitMoreWork();
-        people.close();
-        Result result = run.finish();
-
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
-        assertThat(result.coverage().terms()).as("terms in the log").isGreaterThan(1);
     }
 
     /** The kernel would give their connections up after a quarter of an hour. */
@@ -109,8 +114,7 @@ class PartitionIT {
                         instanceof CallOutcome.Answered);
     }
 
-    @Test
-    void linksThatBreakAndDelayCostTimeAndNothingElse() {
+    private void linksThatBreakAndDelayCostTimeAndNothingElse() {
         cluster.setLinksOf(cluster.secondaries().get(0), LinkState.delayedBy(Duration.ofMillis(30)));
         awaitMoreWork();
         ServerProcess other = cluster.secondaries().get(1);
@@ -118,10 +122,6 @@ class PartitionIT {
         awaitMoreWork();
         cluster.heal();
         awaitMoreWork();
-        people.close();
-        Result result = run.finish();
-
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
     }
 
     private static CallOutcome<AssignSessionResponse> assign(RecordingClient client) {

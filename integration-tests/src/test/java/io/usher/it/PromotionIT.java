@@ -39,7 +39,7 @@ class PromotionIT {
     final SiteExtension site = new SiteExtension();
 
     @Test
-    void changesThePrimaryAgainAndAgainWithoutAFailedCall() {
+    void changesThePrimaryAgainAndAgainWithoutAFailedCallButNotToADeadBroker() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         awaitBrokers(cluster, 3);
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), cluster.endpoints()));
@@ -71,6 +71,8 @@ class PromotionIT {
         assertThat(people.failures()).isEmpty();
         assertThat(median(longest)).as("median write of %s", longest).isLessThan(LONGEST_MEDIAN);
         cluster.awaitEqualDigests();
+
+        refusesABrokerThatCannotTakeOverAndGoesOn(cluster);
     }
 
     private static Optional<PromoteBrokerResponse> promoted(TestCluster cluster, ServerProcess asked, String id) {
@@ -87,10 +89,7 @@ class PromotionIT {
         return rounds.stream().map(SteadyCalls.Longest::write).sorted().toList().get(rounds.size() / 2);
     }
 
-    @Test
-    void refusesABrokerThatCannotTakeOverAndGoesOn() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        awaitBrokers(cluster, 3);
+    private static void refusesABrokerThatCannotTakeOverAndGoesOn(TestCluster cluster) {
         ServerProcess primary = cluster.awaitPrimary();
         ServerProcess dead = cluster.secondaries().get(0);
         dead.kill();

@@ -55,6 +55,8 @@ public final class SiteExtension implements BeforeEachCallback, AfterEachCallbac
     private TestCluster startIn(Path place, ClusterBuilder cluster) {
         TestCluster started = cluster.with("election.least-timeout", "1s")
                 .with("election.most-timeout", "2s")
+                // A broker that lives for seconds spends a tenth of its time on touching a larger young generation.
+                .withJvmOptions("-Xmn16m")
                 .startIn(place);
         open.push(started);
         started.awaitPrimary();

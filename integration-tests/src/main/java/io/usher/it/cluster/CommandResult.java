@@ -22,10 +22,17 @@ public record CommandResult(int status, String output) {
         List<String> all = new ArrayList<>(arguments);
         all.add("--server");
         all.add(asked.host() + ":" + asked.port());
-        List<String> command = Installation.ofThisBuild().command(List.of("-XX:TieredStopAtLevel=1"), all);
+        return of(all);
+    }
+
+    /** Runs a command through {@code bin/usher}, as people do, and waits for its end. */
+    public static CommandResult of(List<String> arguments) {
+        ProcessBuilder command = new ProcessBuilder(
+                Installation.ofThisBuild().home().resolve("bin/usher").toString());
+        command.command().addAll(arguments);
+        command.environment().put("JAVA_HOME", System.getProperty("java.home"));
         try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process = command.redirectErrorStream(true).start();
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {

@@ -1,5 +1,6 @@
 package io.usher.it.plant;
 
+import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import net.bytebuddy.agent.builder.AgentBuilder;
 import net.bytebuddy.asm.Advice;
@@ -22,14 +23,17 @@ public final class PlantAgent {
     private PlantAgent() {}
 
     /** Called by the JVM before the broker starts. */
-    public static void premain(String argument, Instrumentation instrumentation) {
+    public static void premain(String argument, Instrumentation instrumentation) throws ClassNotFoundException {
         Plant plant = Plant.named(argument);
-        new AgentBuilder.Default()
+        ClassFileTransformer transformer = new AgentBuilder.Default()
                 .disableClassFormatChanges()
                 .with(new Reporter(plant))
                 .type(ElementMatchers.named(plant.type()))
                 .transform((builder, type, loader, module, domain) -> spoil(builder, type, plant))
                 .installOn(instrumentation);
+        // While a transformer is installed, every class is read from its jar and parsed, despite the class archive.
+        Class.forName(plant.type(), false, ClassLoader.getSystemClassLoader());
+        instrumentation.removeTransformer(transformer);
     }
 
     private static DynamicType.Builder<?> spoil(DynamicType.Builder<?> builder, TypeDescription type, Plant plant) {
