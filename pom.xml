@@ -34,6 +34,7 @@
 
     <!-- What runs in a broker. -->
     <grpc.version>1.85.1</grpc.version>
+    <asm.version>9.9.1</asm.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jackson.version>2.22.4</jackson.version>
@@ -307,6 +308,11 @@
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
         <version>${byte-buddy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -49,7 +49,7 @@
   </properties>
 
   <dependencies>
-    <!-- First in the class path: a JDK 17 archives only some of its classes, and looks for the others jar by jar. -->
+    <!-- First in the class path: outside the jar of commands its classes are in no archive, and are searched for. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -187,6 +187,11 @@
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
+    </dependency>
+    <!-- Rewrites the classes of picocli so that the JVM archives them: see CommandJar. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
     </dependency>
     <!-- Last in the class path, since only gateways load them. The portal: HTTP, WebSocket, cookies, compression. -->
     <dependency>

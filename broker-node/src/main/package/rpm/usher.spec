@@ -4,7 +4,9 @@ Version: %{usher_version}
 Release: 1
 Summary: Connection broker for remote desktops and published applications
 License: Apache-2.0
-Requires: java-headless >= 1:17, bash
+# Only the default Java of a release provides java-headless, and that may be an older one.
+Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
+Requires: bash, coreutils, grep, sed
 Requires(pre): shadow-utils
 Recommends: bash-completion
 Suggests: xrdp, iproute
@@ -33,7 +35,7 @@ if [ "$1" -gt 1 ] && [ -d /run/systemd/system ]; then
   systemctl stop usher-broker.service usher-agent.service usher-gateway.service
 fi
 # Java tells the jars of an archive by size and time alone, and releases may have both in common.
-rm -f /usr/lib/usher/lib/usher.jsa
+rm -rf /usr/lib/usher/lib/usher.jsa /usr/lib/usher/lib/commands
 
 %post
 if [ ! -e /var/lib/usher ]; then
@@ -49,12 +51,8 @@ if [ -d /run/systemd/system ]; then
     done
   fi
 fi
-# Takes the longest, and what runs is not to wait for it.
-if command -v java >/dev/null; then
-  nice -n 19 /usr/lib/usher/lib/archive-classes
-fi
 
-# Another JDK needs another archive of classes.
+# Runs at the end of this package's own installation, and whenever a JDK is installed: each needs its own archive.
 %transfiletriggerin -- /usr/lib/jvm
 if command -v java >/dev/null; then
   nice -n 19 /usr/lib/usher/lib/archive-classes
@@ -65,7 +63,7 @@ if [ "$1" -eq 0 ]; then
   if [ -d /run/systemd/system ]; then
     systemctl disable --now usher-broker.service usher-agent.service usher-gateway.service
   fi
-  rm -f /usr/lib/usher/lib/usher.jsa
+  rm -rf /usr/lib/usher/lib/usher.jsa /usr/lib/usher/lib/commands
   # The rule that 'usher host join' added names a program of this package.
   if [ -f /etc/pam.d/xrdp-sesman ]; then
     sed -i --follow-symlinks '\|^auth .* /usr/lib/usher/lib/check-one-time-password$|d' /etc/pam.d/xrdp-sesman

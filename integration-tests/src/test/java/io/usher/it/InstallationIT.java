@@ -16,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,7 @@ class InstallationIT {
 
             assertThat(loaded)
                     .anyMatch(line -> line.contains("io.usher.proto.v1.ListPoolsResponse "))
+                    .anyMatch(line -> line.contains("picocli.CommandLine source: shared objects file"))
                     .noneMatch(line -> line.contains("ch.qos.logback."))
                     .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
                     .hasSizeLessThan(4000);
@@ -74,6 +77,30 @@ class InstallationIT {
         copyTo(elsewhere);
 
         assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
+    }
+
+    /** The merged jar is a copy, so that it would go on running the release before. */
+    @Test
+    void passesOverTheJarOfCommandsOnceAJarWasReplaced(@TempDir Path elsewhere) throws IOException {
+        copyTo(elsewhere);
+        Path origin = elsewhere.resolve("lib/commands/origin");
+        Path jar = elsewhere.resolve("lib/usher-broker-node.jar");
+        assertThat(classPath(elsewhere)).endsWith("/lib/usher-broker-node.jar");
+
+        Files.delete(origin);
+        Files.createLink(origin, jar);
+        assertThat(classPath(elsewhere)).endsWith("/lib/commands/usher.jar");
+
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(1)));
+        assertThat(classPath(elsewhere)).endsWith("/lib/usher-broker-node.jar");
+    }
+
+    private static String classPath(Path home) {
+        return run(home, "-XshowSettings:properties", "--version")
+                .lines()
+                .filter(line -> line.contains("java.class.path = "))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

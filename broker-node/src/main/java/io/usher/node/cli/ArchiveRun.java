@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,23 +31,22 @@ final class ArchiveRun {
             List.of("cluster", "digest"),
             List.of("broker", "list"),
             List.of("pool", "create", "office"),
+            List.of("pool", "list"),
             List.of("pool", "list", "-o", "wide"),
             List.of("host", "list"),
             List.of("resource", "create", "desktop", "--kind", "desktop", "--pool", "office"),
             List.of("resource", "list", "-o", "json"),
             List.of("session", "list", "-o", "yaml"),
             List.of("assign", "--user", "alice", "desktop"),
-            List.of("config", "sample"),
-            List.of("broker", "promote", "b1"),
-            List.of("broker", "promote", "b2"),
-            List.of("broker", "promote", "b3"));
+            List.of("config", "sample"));
 
     private ArchiveRun() {}
 
     /**
      * Rehearses.
      *
-     * @param arguments a folder for what the brokers store, empty or not there
+     * @param arguments a folder for what the brokers store, empty or not there; then the command that
+     *     starts the JVM for {@link Commands}
      * @throws IOException if the folder cannot be written to
      * @throws InterruptedException if interrupted while the brokers start
      */
@@ -68,9 +68,33 @@ final class ArchiveRun {
             start(List.of("server", "--config=" + file, "--storage-first-start=true"), ended);
         }
         awaitBroker(caller, ended);
+        ProcessBuilder commands = new ProcessBuilder(Arrays.copyOfRange(arguments, 1, arguments.length)).inheritIO();
+        commands.command().addAll(List.of(Commands.class.getName(), address(firstPort + 3)));
+        commands.environment().keySet().removeIf(name -> name.startsWith("USHER_"));
+        commands.environment().putAll(caller);
+        int exit = commands.start().waitFor();
         COMMANDS.forEach(command -> run(command, caller));
+        BROKERS.forEach(broker -> run(List.of("broker", "promote", broker), caller));
         // Ends the brokers, too: they have a hook for that.
-        System.exit(0);
+        System.exit(exit);
+    }
+
+    /** The commands alone, in a JVM of their own: the smaller their archive is, the sooner they start. */
+    static final class Commands {
+        private Commands() {}
+
+        /**
+         * Calls the broker that the environment names, one without TLS, and a socket.
+         *
+         * @param arguments the address of the broker without TLS
+         */
+        public static void main(String[] arguments) {
+            COMMANDS.forEach(command -> run(command, System.getenv()));
+            run(IS_IT_THERE, Map.of("USHER_SERVER", arguments[0]));
+            // The path of the folder may be too long for a socket, and a refused connection needs the same classes.
+            run(IS_IT_THERE, Map.of("USHER_SERVER", "/dev/null"));
+            Main.main(IS_IT_THERE.toArray(String[]::new));
+        }
     }
 
     /** Real sites use TLS, whose classes are a third of those of a command. Returns the environment of a caller. */

@@ -114,7 +114,8 @@ final class EnvironmentOptions implements IDefaultValueProvider {
     private static OptionSpec fromEnvironment(OptionSpec option) {
         OptionSpec.Builder builder = option.toBuilder();
         if (isShared(option)) {
-            String[] description = option.description().clone();
+            // That of the option itself would fill in the variables, which only the help needs.
+            String[] description = builder.description().clone();
             int last = description.length - 1;
             description[last] = description[last] + " [" + variable(option) + "]";
             builder.description(description);
