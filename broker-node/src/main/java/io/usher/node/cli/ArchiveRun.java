@@ -45,8 +45,8 @@ final class ArchiveRun {
     /**
      * Rehearses.
      *
-     * @param arguments a folder for what the brokers store, empty or not there; then the command that
-     *     starts the JVM for {@link Commands}
+     * @param arguments a folder for what the brokers store, empty or not there; then the command that starts the JVM
+     *     for {@link Commands}
      * @throws IOException if the folder cannot be written to
      * @throws InterruptedException if interrupted while the brokers start
      */

@@ -31,8 +31,8 @@ import org.objectweb.asm.Opcodes;
  */
 final class CommandJar {
     /** Files that describe a single jar, and native code, which commands do without. */
-    private static final Pattern LEFT_OUT = Pattern.compile(
-            "META-INF/(MANIFEST\\.MF|INDEX\\.LIST|[^/]+\\.(SF|RSA|DSA|EC))|module-info\\.class"
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("META-INF/(MANIFEST\\.MF|INDEX\\.LIST|[^/]+\\.(SF|RSA|DSA|EC))|module-info\\.class"
                     + "|.*(/|\\.(so|dll|dylib|jnilib|a))");
 
     private static final String SERVICES = "META-INF/services/";
