@@ -12,19 +12,17 @@ import io.usher.node.replication.Submission;
 import io.usher.node.replication.codec.CommandCodec;
 import io.usher.node.replication.codec.Proposal;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Sends each command to the primary, and again after an election, until it is answered or its deadline passes. An
@@ -48,7 +46,7 @@ public final class CommandRouter {
     private final AtomicLong lastRequest = new AtomicLong();
     private final AtomicInteger pendingCount = new AtomicInteger();
     private final Set<PendingCall> pending = ConcurrentHashMap.newKeySet();
-    private final ConcurrentLinkedQueue<PendingCall> parked = new ConcurrentLinkedQueue<>();
+    private final ParkedCalls parked = new ParkedCalls(this::dispatch);
     private volatile boolean closed;
 
     public CommandRouter(
@@ -111,6 +109,9 @@ public final class CommandRouter {
             pending.remove(call);
             pendingCount.decrementAndGet();
             metrics.ended(command, begin, committed, failure);
+            if (failure == null) {
+                parked.succeeded();
+            }
         });
         if (!call.isAnswered()) {
             dispatch(call);
@@ -132,39 +133,37 @@ public final class CommandRouter {
     }
 
     private void dispatch(PendingCall call) {
+        long changes = parked.changes();
+        Consumer<PendingCall> park = failed -> parked.park(failed, changes);
         Optional<BrokerId> primary = consensus.primary();
         if (consensus.leading() || call.onlyHere()) {
-            batcher.offer(call.newAttempt(this::park));
+            batcher.offer(call.newAttempt(park));
         } else if (primary.isPresent() && forwarder.reaches(primary.get())) {
-            forwarder.offer(primary.get(), call.newAttempt(this::park));
+            forwarder.offer(primary.get(), call.newAttempt(park));
             Optional<BrokerId> now = consensus.primary();
             if (now.isPresent() && !now.equals(primary)) {
                 // A change of the primary in between found no attempt to give up yet.
                 forwarder.primaryChanged(now);
             }
         } else {
-            park(call);
+            park.accept(call);
         }
-    }
-
-    private void park(PendingCall call) {
-        parked.add(call);
     }
 
     /** The site has a new primary: waiting commands are sent to it. */
     public void primaryChanged() {
         forwarder.primaryChanged(consensus.primary());
-        retryParked();
+        parked.primaryChanged();
     }
 
-    /** Retries parked commands and ends expired ones. Requests the next tick while any command is under way. */
+    /** Retries a parked command and ends expired ones. Requests the next tick while any command is under way. */
     public void tick() {
         for (PendingCall call : pending) {
             if (call.deadline().isOver()) {
                 replies.execute(call::giveUp);
             }
         }
-        retryParked();
+        parked.tick();
         if (pendingCount.get() > 0) {
             requestTick.run();
         }
@@ -174,18 +173,5 @@ public final class CommandRouter {
     public void close() {
         closed = true;
         pending.forEach(PendingCall::giveUp);
-    }
-
-    private void retryParked() {
-        // Taken out first: a command that fails again at once waits for the next round.
-        List<PendingCall> calls = new ArrayList<>();
-        for (PendingCall call = parked.poll(); call != null; call = parked.poll()) {
-            calls.add(call);
-        }
-        for (PendingCall call : calls) {
-            if (!call.isAnswered()) {
-                dispatch(call);
-            }
-        }
     }
 }

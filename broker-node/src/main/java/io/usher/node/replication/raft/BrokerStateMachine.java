@@ -215,6 +215,8 @@ final class BrokerStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
         admission.decided(changed);
+        // A new primary begins with such an entry, and takes commands once it is committed.
+        leadership.changed();
         if (term == 0) {
             markGroup();
         }

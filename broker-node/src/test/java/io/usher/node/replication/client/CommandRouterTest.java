@@ -156,6 +156,33 @@ class CommandRouterTest {
     }
 
     @Test
+    void needsNoTickForAnAttemptThatFailsAfterThePrimaryHasChanged() {
+        CompletableFuture<Committed> answer = submit(CREATE, Optional.of("r1"), SOON);
+        consensus.follow(Optional.of(SECOND.id()));
+        router.primaryChanged();
+
+        consensus.appended().get(0).failure().failed(true);
+
+        assertThat(link.calls()).extracting(FakeLink.Call::primary).containsExactly(SECOND);
+        assertThat(answer).isNotDone();
+    }
+
+    @Test
+    void triesOneCommandAtAPrimaryThatFailsAndAllOnceItAnswers() {
+        consensus.follow(Optional.of(FIRST.id()));
+        for (int i = 0; i < 3; i++) {
+            var unused = submit(CREATE, Optional.of("r" + i), SOON);
+            link.calls().get(i).answer().complete(failure(AttemptFailure.NOT_PRIMARY));
+        }
+
+        tick();
+        assertThat(link.calls()).hasSize(3 + 1);
+
+        link.calls().get(3).answer().complete(List.of(new AttemptResult.Done(COMMITTED)));
+        assertThat(link.calls()).hasSize(3 + 3);
+    }
+
+    @Test
     void saysThatNobodyLedWhenNoAttemptWasMade() {
         consensus.follow(Optional.empty());
         CompletableFuture<Committed> answer = submit(CREATE, Optional.of("r1"), Deadline.after(SHORT));
