@@ -21,7 +21,7 @@ public final class EventFeed {
     private record Slot(long sequence, long revision, LogTime time, KeptEvents events) {
 
         FeedEntry entry() {
-            return new FeedEntry(revision, time, events.all());
+            return new FeedEntry(revision, time, events);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 public record FeedEntry(long revision, LogTime time, List<Event> events) {
 
     public FeedEntry {
-        events = List.copyOf(events);
+        // Kept events are immutable, and most of many readers never look at them.
+        events = events instanceof KeptEvents ? events : List.copyOf(events);
     }
 }

@@ -4,15 +4,15 @@ import io.usher.core.event.Event;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.session.Session;
+import java.util.AbstractList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The events of one revision in a compact form, for as long as the feed keeps them. Most are changes of sessions. The
  * session is in memory anyway, so it is kept without its event, which is created anew for each reader: the garbage
  * collector has fewer objects to move during its pauses.
  */
-final class KeptEvents {
+final class KeptEvents extends AbstractList<Event> {
 
     // A session, or an event of another kind.
     private final Object[] subjects;
@@ -32,16 +32,13 @@ final class KeptEvents {
         }
     }
 
-    int size() {
+    @Override
+    public int size() {
         return subjects.length;
     }
 
-    /** The events as they were published. */
-    List<Event> all() {
-        return IntStream.range(0, subjects.length).mapToObj(this::event).toList();
-    }
-
-    private Event event(int place) {
+    @Override
+    public Event get(int place) {
         return subjects[place] instanceof Session session
                 ? new SessionChanged(session, changes[place])
                 : (Event) subjects[place];

@@ -11,6 +11,7 @@ import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.SessionEvent;
 import io.usher.proto.v1.WatchSessionsRequest;
 import io.usher.proto.v1.WatchSessionsResponse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,17 @@ public record SessionWatch(SessionFilter filter, Supplier<NameForm> names)
                 .<Collection<Session>>map(view::sessionsOf)
                 .or(() -> filter.host().map(view::sessionsOn))
                 .orElseGet(view::sessions);
-        return found.stream()
-                .filter(session -> filter.letsThrough(session, view.names()))
-                .toList();
+        return new ArrayList<>(found);
+    }
+
+    @Override
+    public boolean isAbout(Session session) {
+        return filter.letsThrough(session, names.get());
+    }
+
+    @Override
+    public Object selection() {
+        return filter;
     }
 
     @Override
@@ -42,7 +51,7 @@ public record SessionWatch(SessionFilter filter, Supplier<NameForm> names)
 
     @Override
     public Optional<SessionEvent> change(Event event) {
-        return event instanceof SessionChanged changed && filter.letsThrough(changed.session(), names.get())
+        return event instanceof SessionChanged changed && isAbout(changed.session())
                 ? Optional.of(SessionMapping.changed(changed))
                 : Optional.empty();
     }

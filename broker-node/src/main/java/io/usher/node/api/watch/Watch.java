@@ -1,5 +1,6 @@
 package io.usher.node.api.watch;
 
+import com.google.protobuf.MessageLite;
 import io.usher.core.event.Event;
 import io.usher.core.state.BrokerView;
 import io.usher.proto.v1.ResponseHeader;
@@ -13,10 +14,20 @@ import java.util.Optional;
  * @param <E> message of one change
  * @param <R> message of everything that one revision changed
  */
-public interface Watch<T, E, R> {
+public interface Watch<T, E, R extends MessageLite> {
 
     /** Returns the objects that the watch is about. Runs under the read lock: must be short. */
     List<T> present(BrokerView view);
+
+    /** Whether the watch is about one of these objects. For a filter that would take too long under the lock. */
+    default boolean isAbout(T object) {
+        return true;
+    }
+
+    /** Returns a value that is equal for watches that send the same messages. */
+    default Object selection() {
+        return this;
+    }
 
     /** Returns the message for an object at the start of the watch. */
     E present(T object);

@@ -1,9 +1,8 @@
 package io.usher.node.api.watch;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.usher.core.command.Refusal.Detail;
-import io.usher.core.event.Event;
-import io.usher.node.api.call.Headers;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.feed.FeedEntry;
@@ -23,16 +22,16 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Sends one watch to one client, as fast as the client reads it. Keeps only its position in the feed, and the present
  * objects until they have been sent.
  */
-final class WatchStream<T, E, R> {
+final class WatchStream<T, E, R extends MessageLite> {
 
     /** Present objects in one message, some 100 KiB. */
     private static final int CHUNK = 256;
     /** Messages until other watches get their turn on the thread. */
-    private static final int TURN = 64;
+    private static final int TURN = 256;
 
     private final ServerCallStreamObserver<R> observer;
     private final Watch<T, E, R> watch;
-    private final Headers headers;
+    private final ChangeMessages messages;
     private final Executor turns;
     private final AtomicInteger wanted = new AtomicInteger();
 
@@ -47,10 +46,10 @@ final class WatchStream<T, E, R> {
     /** The source of the messages. */
     private record Source<T>(Iterator<T> present, ResponseHeader start, Subscription feed) {}
 
-    WatchStream(ServerCallStreamObserver<R> observer, Watch<T, E, R> watch, Headers headers, Executor turns) {
+    WatchStream(ServerCallStreamObserver<R> observer, Watch<T, E, R> watch, ChangeMessages messages, Executor turns) {
         this.observer = observer;
         this.watch = watch;
-        this.headers = headers;
+        this.messages = messages;
         this.turns = turns;
     }
 
@@ -62,29 +61,30 @@ final class WatchStream<T, E, R> {
      */
     void begin(List<T> present, ResponseHeader start, Subscription feed) {
         told = start.getRevision();
-        source = Optional.of(new Source<>(present.iterator(), start, feed));
+        source =
+                Optional.of(new Source<>(present.stream().filter(watch::isAbout).iterator(), start, feed));
         proceed();
         if (ended) {
             feed.close();
         }
     }
 
-    /** Sends pending messages. Any thread may call it at any time; one of them does the work. */
+    /** Sends pending messages when its turn has come. Any thread may call it at any time. */
     void proceed() {
-        if (wanted.getAndIncrement() > 0) {
-            return;
+        if (wanted.getAndIncrement() == 0) {
+            turns.execute(this::turn);
         }
-        int seen = 1;
-        do {
-            if (!takeTurn()) {
-                turns.execute(() -> {
-                    wanted.set(0);
-                    proceed();
-                });
-                return;
+    }
+
+    private void turn() {
+        int seen = wanted.get();
+        try {
+            if (!takeTurn() || wanted.addAndGet(-seen) > 0) {
+                turns.execute(this::turn);
             }
-            seen = wanted.addAndGet(-seen);
-        } while (seen > 0);
+        } catch (RuntimeException e) {
+            fail(e);
+        }
     }
 
     /** Sends the client its progress, unless it knows. */
@@ -146,19 +146,15 @@ final class WatchStream<T, E, R> {
             // The state shows a revision slightly earlier than the feed.
             return;
         }
-        List<E> changes = new ArrayList<>();
-        for (Event event : entry.events()) {
-            watch.change(event).ifPresent(changes::add);
-        }
-        if (!changes.isEmpty()) {
-            observer.onNext(watch.message(headers.of(entry.revision(), entry.time()), changes, false));
+        messages.of(watch, entry).ifPresent(message -> {
+            observer.onNext(message);
             told = entry.revision();
-        }
+        });
     }
 
     private void tellProgress(FeedPosition position) {
         if (progressDue && position.revision() > told) {
-            observer.onNext(watch.message(headers.of(position.revision(), position.time()), List.of(), false));
+            observer.onNext(messages.progress(watch, position));
             told = position.revision();
         }
         progressDue = false;

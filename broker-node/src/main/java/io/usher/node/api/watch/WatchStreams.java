@@ -1,5 +1,6 @@
 package io.usher.node.api.watch;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal.Detail;
@@ -35,17 +36,19 @@ public final class WatchStreams {
     private final Calls calls;
     private final EventFeed feed;
     private final Executor turns;
+    private final ChangeMessages messages;
     private final Set<WatchStream<?, ?, ?>> streams = ConcurrentHashMap.newKeySet();
 
     /**
      * Starts without watches.
      *
-     * @param turns runs watches that have much to send, in turn
+     * @param thread sends the messages of all watches
      */
-    public WatchStreams(Calls calls, EventFeed feed, Executor turns) {
+    public WatchStreams(Calls calls, EventFeed feed, Executor thread) {
         this.calls = calls;
         this.feed = feed;
-        this.turns = turns;
+        this.turns = new WatchTurns(thread);
+        this.messages = new ChangeMessages(calls.headers());
     }
 
     /** Sends idle watches their progress. To be called at the progress interval. */
@@ -58,7 +61,8 @@ public final class WatchStreams {
         streams.forEach(stream -> stream.fail(ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }
 
-    public <T, E, R> void start(StreamObserver<R> observer, long afterRevision, Supplier<Watch<T, E, R>> reader) {
+    public <T, E, R extends MessageLite> void start(
+            StreamObserver<R> observer, long afterRevision, Supplier<Watch<T, E, R>> reader) {
         ServerCallStreamObserver<R> client = (ServerCallStreamObserver<R>) observer;
         Watch<T, E, R> watch;
         try {
@@ -68,7 +72,7 @@ public final class WatchStreams {
             observer.onError(StatusMapping.toStatus(e));
             return;
         }
-        WatchStream<T, E, R> stream = new WatchStream<>(client, watch, calls.headers(), turns);
+        WatchStream<T, E, R> stream = new WatchStream<>(client, watch, messages, turns);
         streams.add(stream);
         client.setOnReadyHandler(stream::proceed);
         client.setOnCancelHandler(() -> end(stream));

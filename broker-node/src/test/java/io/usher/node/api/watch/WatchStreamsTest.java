@@ -157,7 +157,8 @@ class WatchStreamsTest {
     }
 
     @Test
-    void tellsOnlyWhatTheFilterLetsThrough() {
+    void tellsOnlyWhatTheFilterLetsThroughAndSharesMessagesAmongEqualFilters() {
+        List<Client<WatchSessionsResponse>> ofAll = List.of(watch(revision()), watch(revision()));
         Client<WatchSessionsResponse> client = new Client<>(Integer.MAX_VALUE);
         SessionServiceGrpc.newStub(api.channel)
                 .watchSessions(
@@ -170,6 +171,7 @@ class WatchStreamsTest {
         assign("alice", "bob", "carol");
 
         assertThat(client.changes()).extracting(WatchStreamsTest::user).containsExactly("bob");
+        assertThat(ofAll.get(1).last()).isSameAs(ofAll.get(0).last());
     }
 
     @Test
