@@ -24,6 +24,8 @@ import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.answer.RememberedAnswer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -147,7 +149,7 @@ public record StateImage(
                 List.copyOf(state.resources.values()),
                 List.copyOf(state.folders.values()),
                 List.copyOf(state.hosts.all()),
-                List.copyOf(state.sessions.all()),
+                Collections.unmodifiableList(new ArrayList<>(state.sessions.all())),
                 state.ended.all(),
                 List.copyOf(state.actions.all()),
                 List.copyOf(state.bindings.all()),

@@ -55,6 +55,18 @@ public final class PagedTable<K extends Comparable<? super K>, R> {
             public int size() {
                 return size;
             }
+
+            /** Page by page: a snapshot stops the broker for this copy, and too rarely for a loop to be compiled. */
+            @Override
+            public Object[] toArray() {
+                Object[] rows = new Object[size];
+                int next = 0;
+                for (List<R> page : pages) {
+                    System.arraycopy(page.toArray(), 0, rows, next, page.size());
+                    next += page.size();
+                }
+                return rows;
+            }
         };
     }
 
