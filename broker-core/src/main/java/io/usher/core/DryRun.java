@@ -1,9 +1,15 @@
 package io.usher.core;
 
+import io.usher.core.command.Answer.InventoryTaken;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
+import io.usher.core.command.ReportInventory;
+import io.usher.core.decide.ActionSettlement;
 import io.usher.core.decide.Deciders;
+import io.usher.core.decide.Ruling;
+import io.usher.core.event.Event.HostChanged;
+import io.usher.core.event.HostChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.answer.RememberedAnswer;
@@ -29,5 +35,19 @@ public final class DryRun {
             return Broker.answerAgain(known.get(), digest.fingerprint(command, view.featureLevel()), command, digest);
         }
         return Deciders.decide(view, context, command).reply();
+    }
+
+    /** The answer to an inventory that would change nothing but its host's epoch, and get no order; else empty. */
+    public static Optional<InventoryTaken> withoutNews(BrokerView view, ReportInventory inventory) {
+        CommandContext context =
+                new CommandContext(view.applied().untaken(), view.now(), Optional.empty(), Optional.empty());
+        Ruling ruling = ActionSettlement.complete(view, context, Deciders.decide(view, context, inventory));
+        boolean isOnlyHeard = ruling.events().stream()
+                .allMatch(event -> event instanceof HostChanged changed && changed.change() == HostChange.HEARD);
+        return isOnlyHeard
+                        && ruling.reply() instanceof InventoryTaken taken
+                        && taken.orders().isEmpty()
+                ? Optional.of(taken)
+                : Optional.empty();
     }
 }

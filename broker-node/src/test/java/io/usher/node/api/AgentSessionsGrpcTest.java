@@ -16,6 +16,7 @@ import io.usher.proto.v1.ConnectRequest.InventoryEntry.State;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
 import io.usher.proto.v1.GetSessionRequest;
+import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.Session;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +122,65 @@ class AgentSessionsGrpcTest {
         assertThat(taken.getOrdersList()).hasSize(1);
         assertThat(taken.getOrders(0).getKind()).isEqualTo(ConnectResponse.Order.Kind.KIND_LOG_OFF);
         assertThat(taken.getOrders(0).getKey()).isEqualTo("x7");
+    }
+
+    @Test
+    void leavesTheLogAloneWhileAnInventoryHasNoNews() {
+        agent.register("h1");
+        ConnectResponse.InventoryTaken first = report(1);
+        long before = revision();
+
+        assertThat(report(2)).isEqualTo(first.toBuilder().setEpoch(2).build());
+        assertThat(report(3)).isEqualTo(first.toBuilder().setEpoch(3).build());
+        assertThat(revision()).isEqualTo(before);
+    }
+
+    @Test
+    void commitsTheSameInventoryWhenAnOrderWaits() {
+        agent.register("h1");
+        ConnectResponse.InventoryTaken first = report(1);
+        String session = first.getBindings(0).getSession();
+        api.broker.apply(new EndSession(SessionId.parse(session.substring("sessions/".length()))));
+
+        ConnectResponse.InventoryTaken second = report(2);
+
+        assertThat(second.getOrdersList()).hasSize(1);
+        assertThat(second.getAsOf()).isNotEqualTo(first.getAsOf());
+    }
+
+    @Test
+    void commitsTheSameInventoryWhenTheBrokersKnowSomethingElse() {
+        agent.register("h1");
+        report(1);
+        Assignment alice = assign("alice");
+        // An arrival of an earlier stream that is committed late.
+        FakeAgent earlier = new FakeAgent(api);
+        earlier.register("h1");
+        earlier.say(redeem(1, alice, "q1"));
+
+        report(2);
+
+        assertThat(session(alice).getState()).isEqualTo(Session.State.STATE_ENDED);
+    }
+
+    @Test
+    void commitsTheSameInventoryAfterAGapSoThatTheMissingOneIsRefused() {
+        agent.register("h1");
+        ConnectResponse.InventoryTaken first = report(1);
+
+        assertThat(report(3).getAsOf()).isNotEqualTo(first.getAsOf());
+    }
+
+    private ConnectResponse.InventoryTaken report(long epoch) {
+        agent.say(inventory(epoch, entry("x9", "", State.STATE_ACTIVE)));
+        return agent.last(MessageCase.INVENTORY_TAKEN).getInventoryTaken();
+    }
+
+    private long revision() {
+        return api.site()
+                .getSite(GetSiteRequest.getDefaultInstance())
+                .getHeader()
+                .getRevision();
     }
 
     @Test

@@ -28,11 +28,19 @@ final class AgentAnswers {
         }
         ConnectResponse.InventoryTaken taken = (ConnectResponse.InventoryTaken) answered.answer();
         ExpectedAnswer answer = expected.get(LogPosition.parse(taken.getAsOf()));
-        if (answer instanceof ExpectedAnswer.Done done && done.body().equals(taken)) {
+        if (answer instanceof ExpectedAnswer.Done done && isAnswerOrRepetition(taken, done.body())) {
             return Optional.empty();
         }
         String says = answer instanceof ExpectedAnswer.Done done ? Responses.text(done.body()) : String.valueOf(answer);
         return Optional.of(
                 new Violation(WitnessCheck.WRONG_ANSWER, WitnessCheck.about(operation) + ", the log says " + says));
+    }
+
+    /** A later inventory without news is not in the log, and gets the same answer if that has no orders. */
+    private static boolean isAnswerOrRepetition(ConnectResponse.InventoryTaken taken, Message logged) {
+        return logged instanceof ConnectResponse.InventoryTaken first
+                && (taken.getEpoch() == first.getEpoch()
+                        || (taken.getEpoch() > first.getEpoch() && first.getOrdersCount() == 0))
+                && taken.toBuilder().setEpoch(first.getEpoch()).build().equals(first);
     }
 }

@@ -67,6 +67,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
     private final AgentTakeover takeover;
     private final Caller caller = Caller.current();
     private final OpenQuestions questions = new OpenQuestions(this::send);
+    private final StreamInventories inventories = new StreamInventories();
 
     private volatile Optional<HostId> host = Optional.empty();
     private volatile Optional<Life> life = Optional.empty();
@@ -217,6 +218,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                     "must be " + host.get() + ", for which the stream speaks, found " + wanted.id());
         }
         host = Optional.of(wanted.id());
+        inventories.forget();
         Call call = calls.open(PATIENCE);
         // After a failover all agents register at once. Most registrations change nothing, and need no log entry.
         return call.read(Freshness.LINEARIZABLE, view -> attempt(wanted.at(view.featureLevel()), view))
@@ -342,15 +344,15 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             // Orders that are given from here on may be missing in this inventory.
             ordersTold = false;
         }
-        return calls.open(PATIENCE)
-                .submit(AgentMapping.toCommand(inventory, speaker.host(), speaker.incarnation()))
-                .thenAccept(committed -> {
-                    if (committed.reply() instanceof InventoryTaken taken) {
+        return inventories
+                .take(calls.open(PATIENCE), AgentMapping.toCommand(inventory, speaker.host(), speaker.incarnation()))
+                .thenAccept(reply -> {
+                    if (reply instanceof InventoryTaken taken) {
                         send(ConnectResponse.newBuilder()
                                 .setInventoryTaken(AgentMapping.toProto(taken, inventory.getEpoch()))
                                 .build());
-                    } else if (!(committed.reply() instanceof Refusal refusal) || !haveRegisterIfDue(refusal)) {
-                        Call.accepted(committed);
+                    } else if (reply instanceof Refusal refusal && !haveRegisterIfDue(refusal)) {
+                        throw ApiException.of(refusal);
                     }
                 });
     }
