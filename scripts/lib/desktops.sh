@@ -24,7 +24,7 @@ require_desktop_tools() {
   fi
 }
 
-# A desktop's worth of packages is more than a build needs: whoever sits at the terminal decides, elsewhere --yes does.
+# A desktop's worth of packages is more than a build needs: the user at the terminal decides, elsewhere --yes does.
 confirm_installation() {
   local tool answer="" missing=()
   [[ "$ASSUME_YES" == true ]] && return

@@ -22,7 +22,7 @@ cannot() {
   exit 2
 }
 
-# Gives what was built as root back to whoever has the sources, so that they can build again: for the end of a script.
+# Gives what was built as root back to the owner of the sources, who can then build again: for the end of a script.
 leave_to_owner() {
   local path made=()
   : "${root:?}"

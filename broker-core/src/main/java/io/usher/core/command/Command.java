@@ -65,7 +65,7 @@ public sealed interface Command
 
     /**
      * Whether this is a routine command of users, hosts or brokers, of which there are many a second: decisions and
-     * sessions record them, and the audit trail does not. All others are changes for which somebody is accountable.
+     * sessions record them, and the audit trail does not. All others are changes for which a caller is accountable.
      */
     default boolean isEveryday() {
         return false;

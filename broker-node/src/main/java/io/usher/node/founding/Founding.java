@@ -122,7 +122,7 @@ public final class Founding {
         if (refusal.isPresent() || founded) {
             return;
         }
-        // Whoever has founded it has seen the promises of all.
+        // A broker that has founded it has seen the promises of all.
         if (others.values().stream().anyMatch(Founder::founded)) {
             complete();
             return;

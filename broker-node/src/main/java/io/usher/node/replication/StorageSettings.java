@@ -15,9 +15,6 @@ import java.nio.file.Path;
  */
 public record StorageSettings(Path directory, boolean firstStart, long minimumFreeBytes) {
 
-    /** Room for one full segment, one snapshot that is being written, and some margin. */
-    public static final long DEFAULT_MINIMUM_FREE_BYTES = 256L << 20;
-
     public StorageSettings {
         Requirement.range("minimum free bytes", minimumFreeBytes, 16L << 20, 1L << 50);
     }

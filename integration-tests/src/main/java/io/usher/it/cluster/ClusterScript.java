@@ -144,7 +144,7 @@ public final class ClusterScript {
         @Spec
         private CommandSpec spec;
 
-        @Parameters(arity = "0..*", paramLabel = "BROKER", description = "Ids such as b1; 'primary' for whoever leads.")
+        @Parameters(arity = "0..*", paramLabel = "BROKER", description = "Ids such as b1; 'primary' for the primary.")
         private List<String> brokers = List.of();
 
         @Override

@@ -30,7 +30,7 @@ final class InterruptedInstallation {
      *
      * @return whether a part of a snapshot had arrived; the members of the group had then arrived too
      */
-    static boolean mend(Path group) throws IOException {
+    static boolean repair(Path group) throws IOException {
         if (!Files.isDirectory(group)) {
             return false;
         }

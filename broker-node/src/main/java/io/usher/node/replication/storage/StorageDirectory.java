@@ -192,7 +192,7 @@ public final class StorageDirectory implements AutoCloseable {
     public Path raftDirectory() throws IOException {
         Path raft = root.resolve(RAFT);
         Path groupDirectory = raft.resolve(group().toString());
-        boolean wasInstalling = InterruptedInstallation.mend(groupDirectory);
+        boolean wasInstalling = InterruptedInstallation.repair(groupDirectory);
         Path current = groupDirectory.resolve(CURRENT);
         boolean present = Files.exists(current.resolve("raft-meta"));
         if (identity.formatted() && !present) {
