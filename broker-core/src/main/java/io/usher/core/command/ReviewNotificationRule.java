@@ -4,8 +4,8 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.NotificationRuleId;
 
 /**
- * Checks whether a rule has to notify. Proposed by the primary; harmless when there is nothing to report, and
- * for a rule that is gone.
+ * Checks whether a rule has to notify. Proposed by the primary; harmless when there is nothing to report, and for a
+ * rule that is gone.
  */
 public record ReviewNotificationRule(NotificationRuleId id) implements Command, NotificationRuleCommand {
 

@@ -5,7 +5,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.server.Health;
 import io.usher.node.api.server.ServiceGate;
 import io.usher.node.primary.PreferredLead;
-import io.usher.node.primary.VoteKeeper;
+import io.usher.node.primary.VoterReconciler;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.Preference;
@@ -26,7 +26,7 @@ final class BackgroundTasks {
         threads.repeat(HEALTH_TICK, () -> tell(gate, health, replication, self));
         PreferredLead lead = new PreferredLead(replication, replication.control(), System::nanoTime);
         threads.repeat(LEAD_TICK, lead::tick);
-        VoteKeeper votes = new VoteKeeper(replication, replication.control(), System::nanoTime);
+        VoterReconciler votes = new VoterReconciler(replication, replication.control(), System::nanoTime);
         threads.repeat(LEAD_TICK, votes::tick);
     }
 

@@ -51,7 +51,7 @@ import io.usher.node.peer.PeerStatuses;
 import io.usher.node.peer.QuestionLink;
 import io.usher.node.peer.QuestionService;
 import io.usher.node.pki.TlsDirectory;
-import io.usher.node.primary.Newcomers;
+import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
@@ -223,7 +223,7 @@ final class BrokerServices {
 
     /** Serves other brokers in the same way as clients, except that a call of another broker is not forwarded again. */
     private void serveBrokers(ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents) throws IOException {
-        Newcomers newcomers = services.newcomers();
+        JoiningBrokers newcomers = services.newcomers();
         MembershipService members = new MembershipService(
                 new SiteId(parts.config().siteId()),
                 parts.replication(),
@@ -252,7 +252,7 @@ final class BrokerServices {
     }
 
     private record BrokersAndSite(
-            Newcomers newcomers,
+            JoiningBrokers newcomers,
             BrokerGrpc forClients,
             BrokerGrpc forPeers,
             SiteGrpc siteForClients,
@@ -261,7 +261,7 @@ final class BrokerServices {
     private BrokersAndSite brokers(Calls calls, WatchStreams watches, PeerStatuses others) throws IOException {
         Replication replication = parts.replication();
         GroupControl control = replication.control();
-        Newcomers newcomers = new Newcomers();
+        JoiningBrokers newcomers = new JoiningBrokers();
         BrokerAddition admissions = new BrokerAddition(control, newcomers);
         threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
         PrimaryCalls anywhere = new PrimaryCalls(control, new GrpcPassOn(replication::otherPrimary, parts.channels()));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class ArchiveRun {
     private static final List<String> IS_IT_THERE = List.of("pool", "list");
     private static final List<String> BROKERS = List.of("b1", "b2", "b3");
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private static final List<List<String>> COMMANDS = List.of(
             List.of("--version"),

@@ -6,8 +6,8 @@ import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.founding.Founder;
-import io.usher.node.primary.Newcomers;
-import io.usher.node.primary.Newcomers.Newcomer;
+import io.usher.node.primary.JoiningBrokers;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.Peer;
@@ -34,7 +34,7 @@ public final class MembershipService extends MembershipServiceGrpc.MembershipSer
     private final SiteId site;
     private final Replication replication;
     private final PeerChannels channels;
-    private final Newcomers newcomers;
+    private final JoiningBrokers newcomers;
     private final LogComparison logs;
 
     /**
@@ -43,7 +43,11 @@ public final class MembershipService extends MembershipServiceGrpc.MembershipSer
      * @param met receives the peer address of a broker that has another log although its site has the same id
      */
     public MembershipService(
-            SiteId site, Replication replication, PeerChannels channels, Newcomers newcomers, Consumer<String> met) {
+            SiteId site,
+            Replication replication,
+            PeerChannels channels,
+            JoiningBrokers newcomers,
+            Consumer<String> met) {
         this.site = site;
         this.replication = replication;
         this.channels = channels;

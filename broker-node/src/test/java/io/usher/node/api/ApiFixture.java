@@ -40,7 +40,7 @@ import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.cli.SampleAuthority;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
-import io.usher.node.primary.Newcomers;
+import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Deadline;
@@ -92,7 +92,7 @@ public final class ApiFixture implements AutoCloseable {
             CompletableFuture.completedFuture(new PingAnswer.Renewed(new LogTime(5), Duration.ofSeconds(8)));
 
     final FakeControl control;
-    final Newcomers newcomers = new Newcomers();
+    final JoiningBrokers newcomers = new JoiningBrokers();
     /** What is passed on to another broker. */
     PrimaryCalls.PassOn passOn = FakeControl.NOBODY;
 

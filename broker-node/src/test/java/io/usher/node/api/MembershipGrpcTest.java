@@ -9,7 +9,7 @@ import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.api.membership.PrimaryCalls;
-import io.usher.node.primary.Newcomers.Newcomer;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
 import io.usher.node.replication.GroupBusyException;
 import io.usher.node.replication.GroupMembers;
 import io.usher.node.replication.ReplicationException;

@@ -8,7 +8,7 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
-import io.usher.node.primary.Newcomers.Newcomer;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
 import io.usher.node.replication.GroupMembers;
 import io.usher.proto.v1.AddBrokerRequest;
 import io.usher.proto.v1.GetSiteRequest;

@@ -12,8 +12,8 @@ import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.StandbySettings;
-import io.usher.node.primary.Newcomers.Newcomer;
-import io.usher.node.primary.VoteKeeper;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
+import io.usher.node.primary.VoterReconciler;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
@@ -44,7 +44,7 @@ class StandbyGrpcTest {
 
     private final ApiFixture api = new ApiFixture();
     private long nanos;
-    private VoteKeeper keeper = keeper();
+    private VoterReconciler keeper = keeper();
 
     @BeforeEach
     void register() {
@@ -61,8 +61,8 @@ class StandbyGrpcTest {
         api.close();
     }
 
-    private VoteKeeper keeper() {
-        return new VoteKeeper(api.broker, api.control, () -> nanos);
+    private VoterReconciler keeper() {
+        return new VoterReconciler(api.broker, api.control, () -> nanos);
     }
 
     @Test

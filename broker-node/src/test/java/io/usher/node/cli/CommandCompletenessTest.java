@@ -112,7 +112,7 @@ import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
-import io.usher.node.primary.Newcomers;
+import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -214,7 +214,7 @@ class CommandCompletenessTest {
                                 calls,
                                 watches,
                                 new PrimaryCalls(control, FakeControl.NOBODY),
-                                new BrokerAddition(control, new Newcomers()),
+                                new BrokerAddition(control, new JoiningBrokers()),
                                 control),
                         new PoolGrpc(calls),
                         new ScheduleGrpc(calls),

@@ -51,7 +51,7 @@ import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
-import io.usher.node.primary.Newcomers;
+import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -129,10 +129,10 @@ final class SampleBroker implements AutoCloseable {
     private List<BindableService> services() {
         FakeControl control = new FakeControl(broker);
         PrimaryCalls primary = new PrimaryCalls(control, FakeControl.NOBODY);
-        Newcomers newcomers = new Newcomers();
+        JoiningBrokers newcomers = new JoiningBrokers();
         for (String id : List.of("b4", "b5")) {
             Peer peer = new Peer(new BrokerId(id), id + ".example:7401", id + ".example:7402");
-            newcomers.heard(new Newcomers.Newcomer(peer, id + ".example:7400", "0.2.0", FeatureLevel.highest()));
+            newcomers.heard(new JoiningBrokers.Newcomer(peer, id + ".example:7400", "0.2.0", FeatureLevel.highest()));
         }
         return AllServices.of(
                 calls,

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 record DemoReport(
         int users,
-        List<Visit> visits,
+        List<LogonResult> visits,
         List<String> failures,
         List<Session> found,
         List<String> hosts,
@@ -51,7 +51,7 @@ record DemoReport(
         if (turnedAway > 0) {
             broken.add("every user is let in: " + turnedAway + " were not, with whatever ticket");
         }
-        long refused = visits.stream().mapToInt(Visit::refused).sum();
+        long refused = visits.stream().mapToInt(LogonResult::refused).sum();
         if (refused > 0) {
             broken.add("every good ticket opens the door: " + refused + " did not");
         }
@@ -94,7 +94,7 @@ record DemoReport(
     /** Returns the longest time around the kill without any answer. */
     Duration pause() {
         List<Long> answers = visits.stream()
-                .map(Visit::assigned)
+                .map(LogonResult::assigned)
                 .sorted(Comparator.naturalOrder())
                 .toList();
         long longest = 0;
@@ -115,8 +115,8 @@ record DemoReport(
                 text,
                 "  let in by their host with the ticket",
                 "%,d",
-                visits.stream().filter(Visit::letIn).count());
-        long late = visits.stream().mapToInt(Visit::late).sum();
+                visits.stream().filter(LogonResult::letIn).count());
+        long late = visits.stream().mapToInt(LogonResult::late).sum();
         if (late > 0) {
             line(text, "  tickets that ran out, and were asked for again", "%,d: this machine is slow", late);
         }

@@ -35,7 +35,7 @@ final class People implements AutoCloseable {
     private final CallingClient client;
     private final int count;
     private final AtomicInteger next = new AtomicInteger();
-    private final ConcurrentLinkedQueue<Visit> visits = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<LogonResult> visits = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
     private final List<Thread> threads = new ArrayList<>();
 
@@ -103,20 +103,20 @@ final class People implements AutoCloseable {
             long now = System.nanoTime();
             firstAnswer = late + refused == 0 ? now : firstAnswer;
             assignment = next;
-            Door.Answer answer = Door.knock(next.getEndpoint(), next.getTicket());
+            RdpClient.Answer answer = RdpClient.knock(next.getEndpoint(), next.getTicket());
             boolean atOnce = System.nanoTime() - now < AT_ONCE.toNanos();
             boolean good = System.currentTimeMillis() < Timestamps.toMillis(next.getTicketExpireTime());
-            if (answer == Door.Answer.LET_IN) {
+            if (answer == RdpClient.Answer.LET_IN) {
                 letIn = true;
-            } else if (answer == Door.Answer.REFUSED && good && atOnce) {
+            } else if (answer == RdpClient.Answer.REFUSED && good && atOnce) {
                 refused++;
             } else {
                 late++;
             }
         }
 
-        Visit visit() {
-            return new Visit(
+        LogonResult visit() {
+            return new LogonResult(
                     user,
                     assignment.getSession(),
                     assignment.getHost(),
@@ -138,7 +138,7 @@ final class People implements AutoCloseable {
         return threads.stream().noneMatch(Thread::isAlive);
     }
 
-    List<Visit> visits() {
+    List<LogonResult> visits() {
         return List.copyOf(visits);
     }
 

@@ -83,7 +83,7 @@ class PeopleTest {
         long kill = System.nanoTime();
         try (People people = new People(site, 1, 1)) {
             await().atMost(Duration.ofSeconds(30)).until(people::isOver);
-            Visit visit = people.visits().get(0);
+            LogonResult visit = people.visits().get(0);
             Session found = Session.newBuilder()
                     .setName(visit.session())
                     .setUser(visit.user())

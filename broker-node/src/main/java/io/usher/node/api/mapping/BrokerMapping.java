@@ -11,7 +11,7 @@ import io.usher.core.model.broker.RaisedLog;
 import io.usher.core.model.broker.StandbySettings;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.FieldChecks;
-import io.usher.node.primary.Newcomers.Newcomer;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
 import io.usher.proto.v1.Broker;
 import io.usher.proto.v1.BrokerEndpoint;
 import io.usher.proto.v1.BrokerEvent;

@@ -12,8 +12,8 @@ import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Delays;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.mapping.BrokerMapping;
-import io.usher.node.primary.Newcomers;
-import io.usher.node.primary.Newcomers.Newcomer;
+import io.usher.node.primary.JoiningBrokers;
+import io.usher.node.primary.JoiningBrokers.Newcomer;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupControl;
@@ -55,7 +55,7 @@ public final class BrokerAddition {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerAddition.class);
 
     private final GroupControl control;
-    private final Newcomers newcomers;
+    private final JoiningBrokers newcomers;
     private final Map<Wish, CompletableFuture<State>> underWay = new ConcurrentHashMap<>();
 
     /**
@@ -65,7 +65,7 @@ public final class BrokerAddition {
     private record Wish(BrokerId id, boolean standby) {}
 
     /** @param newcomers the brokers that wait */
-    public BrokerAddition(GroupControl control, Newcomers newcomers) {
+    public BrokerAddition(GroupControl control, JoiningBrokers newcomers) {
         this.control = control;
         this.newcomers = newcomers;
     }

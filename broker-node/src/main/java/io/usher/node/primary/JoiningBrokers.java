@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Brokers that wait to be added, as they announced themselves to this broker. They repeat the announcement, so nothing
  * of it is kept in the log, and a broker that falls silent is forgotten. Thread-safe.
  */
-public final class Newcomers {
+public final class JoiningBrokers {
 
     /** A waiting broker announces itself every second. */
     private static final Duration SILENCE = Duration.ofSeconds(6);
@@ -36,11 +36,11 @@ public final class Newcomers {
     public record Newcomer(Peer peer, String apiAddress, String version, FeatureLevel highest) {}
 
     /** No broker waits yet. */
-    public Newcomers() {
+    public JoiningBrokers() {
         this(NanoClock.SYSTEM);
     }
 
-    Newcomers(NanoClock clock) {
+    JoiningBrokers(NanoClock clock) {
         this.clock = clock;
     }
 

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Connects to the RDP listener of a host like an RDP client: with a connection request that carries the ticket. */
-final class Door {
+final class RdpClient {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int HEADER_BYTES = 11;
@@ -21,7 +21,7 @@ final class Door {
     /** In the answer: negotiation failure. */
     private static final int NEGOTIATION_FAILURE = 3;
 
-    private Door() {}
+    private RdpClient() {}
 
     /** The answer of the host. */
     enum Answer {

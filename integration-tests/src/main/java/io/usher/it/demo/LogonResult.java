@@ -9,5 +9,5 @@ package io.usher.it.demo;
  * @param late tickets that expired before the host had decided; the user asked for another one
  * @param refused tickets that were refused although they were valid
  */
-record Visit(
+record LogonResult(
         String user, String session, String host, String fence, long assigned, boolean letIn, int late, int refused) {}

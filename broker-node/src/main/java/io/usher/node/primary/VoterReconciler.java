@@ -35,10 +35,10 @@ import org.slf4j.LoggerFactory;
  * continues from there. A new primary has no record of missing brokers, so each broker gets the full time after a
  * failover. Thread-safe.
  */
-public final class VoteKeeper {
+public final class VoterReconciler {
 
     private static final Duration TIME = Duration.ofSeconds(5);
-    private static final Logger LOG = LoggerFactory.getLogger(VoteKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(VoterReconciler.class);
 
     private final ReplicatedBroker broker;
     private final GroupControl control;
@@ -55,7 +55,7 @@ public final class VoteKeeper {
     }
 
     /** @param nanoTime a monotonic clock, in nanoseconds */
-    public VoteKeeper(ReplicatedBroker broker, GroupControl control, LongSupplier nanoTime) {
+    public VoterReconciler(ReplicatedBroker broker, GroupControl control, LongSupplier nanoTime) {
         this.broker = broker;
         this.control = control;
         this.missing = new Steadiness(nanoTime::getAsLong);
