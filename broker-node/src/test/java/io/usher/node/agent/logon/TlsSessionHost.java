@@ -2,6 +2,7 @@ package io.usher.node.agent.logon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.api.SelfSigned;
 import io.usher.node.pki.Credentials;
@@ -31,11 +32,12 @@ public final class TlsSessionHost implements AutoCloseable {
     final AtomicInteger connections = new AtomicInteger();
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final Thread server = LogonAnswers.daemon(this::serve, "tls-session-host");
     private volatile Optional<SSLContext> tls = Optional.empty();
 
     /** Starts one that speaks no TLS yet. */
     public TlsSessionHost() throws IOException {
-        LogonAnswers.daemon(this::serve, "tls-session-host").start();
+        server.start();
     }
 
     /** Shows a new certificate from now on, and returns its SHA-256. */
@@ -81,5 +83,7 @@ public final class TlsSessionHost implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
+        // The kernel takes connections for as long as a thread is still inside accept.
+        Uninterruptibles.joinUninterruptibly(server);
     }
 }
