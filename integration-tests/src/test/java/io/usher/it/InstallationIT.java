@@ -68,7 +68,8 @@ class InstallationIT {
                     .anyMatch(line -> line.contains("picocli.CommandLine source: shared objects file"))
                     .noneMatch(line -> line.contains("ch.qos.logback."))
                     .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
-                    .hasSizeLessThan(4000);
+                    .noneMatch(line -> line.contains(" io.netty."))
+                    .hasSizeLessThan(2500);
         }
     }
 

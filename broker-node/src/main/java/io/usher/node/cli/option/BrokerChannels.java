@@ -16,6 +16,7 @@ import io.usher.node.cli.client.ChannelSource;
 import io.usher.node.config.Address;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.ConnectionThreads;
+import io.usher.node.wire.direct.DirectChannel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,13 @@ public final class BrokerChannels implements ChannelSource {
 
     @Override
     public ManagedChannel open(Address server) {
-        return ChannelSettings.build(builder(server).userAgent("usher-cli"), headers);
+        boolean isPlain = credentials instanceof InsecureChannelCredentials
+                || server.socket().isPresent();
+        return isPlain ? new DirectChannel(server, headers, () -> open(server, List.of())) : open(server, headers);
+    }
+
+    private ManagedChannel open(Address server, List<ClientInterceptor> added) {
+        return ChannelSettings.build(builder(server).userAgent(DirectChannel.USER_AGENT), added);
     }
 
     /** Only here the contents of the TLS files are looked at. */
