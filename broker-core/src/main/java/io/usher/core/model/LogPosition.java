@@ -74,6 +74,17 @@ public record LogPosition(long index, int ordinal) implements Comparable<LogPosi
     }
 
     @Override
+    public boolean equals(Object other) {
+        return other instanceof LogPosition position && index == position.index && ordinal == position.ordinal;
+    }
+
+    /** Derived positions differ only in the high bits of their ordinals, which a small hash table does not look at. */
+    @Override
+    public int hashCode() {
+        return 31 * (31 * Long.hashCode(index) + ordinal % MAX_COMMANDS) + ordinal / MAX_COMMANDS;
+    }
+
+    @Override
     public String toString() {
         return index + "-" + ordinal;
     }
