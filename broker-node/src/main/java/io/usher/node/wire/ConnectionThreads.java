@@ -3,6 +3,7 @@ package io.usher.node.wire;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -23,6 +24,12 @@ public final class ConnectionThreads {
     /** The number that Netty is configured to start. */
     private static final int USUAL = 0;
 
+    /**
+     * What a thread reads from one connection before it turns to the others: about 150 assignments. Netty would read a
+     * megabyte, and during a logon storm pings of hosts and answers of other brokers would wait for seconds.
+     */
+    private static final int BYTES_IN_TURN = 16 << 10;
+
     private static final EventLoopGroup ALL = Sockets.threads(USUAL, new DefaultThreadFactory("connections", true));
 
     private static final ThreadLocal<Optional<Executor>> CURRENT = ThreadLocal.withInitial(ConnectionThreads::find);
@@ -32,6 +39,18 @@ public final class ConnectionThreads {
     /** Makes a server use these threads. */
     public static void serve(NettyServerBuilder port) {
         port.bossEventLoopGroup(ALL).workerEventLoopGroup(ALL).channelType(Sockets.listening());
+    }
+
+    /** The same for a server of clients, whose connections take turns. */
+    public static void serveInTurns(NettyServerBuilder port) {
+        serve(port);
+        port.withChildOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(
+                                AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
+                                AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL,
+                                BYTES_IN_TURN)
+                        .maxMessagesPerRead(1));
     }
 
     /** Makes a server that listens at a file use these threads. */

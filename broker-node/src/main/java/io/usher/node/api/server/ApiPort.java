@@ -160,7 +160,7 @@ public final class ApiPort {
     private Listening build() throws IOException {
         SiteRoutes routes = new SiteRoutes(sites);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(requireSafe(settings), credentials(settings));
-        ConnectionThreads.serve(builder);
+        ConnectionThreads.serveInTurns(builder);
         connections.guard(builder);
         limit(builder, settings);
         UnaryDispatcher other = new UnaryDispatcher(routes, settings.tls().isPresent());

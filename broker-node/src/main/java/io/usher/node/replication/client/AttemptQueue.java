@@ -2,6 +2,7 @@ package io.usher.node.replication.client;
 
 import io.usher.node.replication.AttemptFailure;
 import io.usher.node.replication.BatchSettings;
+import io.usher.node.replication.codec.CommandCodec;
 import io.usher.node.replication.codec.LogEntryCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,12 +10,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** A queue of attempts, bounded by count and bytes. Thread-safe. */
+/**
+ * A queue of attempts, bounded by count and bytes. Assignments and other commands take turns, each in the order of
+ * their arrival: in a logon storm the ticket of a user at a door, a load report or a drain would otherwise wait for
+ * thousands of assignments. Thread-safe.
+ */
 final class AttemptQueue {
 
     private final BatchSettings settings;
     private final Executor replies;
-    private final Deque<Attempt> waiting = new ArrayDeque<>();
+    private final Deque<Attempt> assignments = new ArrayDeque<>();
+    private final Deque<Attempt> others = new ArrayDeque<>();
+    private boolean wasAssignmentLast;
     private long bytes;
 
     /** @param replies runs the listeners of expired attempts, so that no caller's code runs under a lock */
@@ -26,10 +33,10 @@ final class AttemptQueue {
     /** Appends an attempt; false when the queue is full. */
     synchronized boolean offer(Attempt attempt) {
         int size = size(attempt);
-        if (waiting.size() >= settings.queueCommands() || bytes + size > settings.queueBytes()) {
+        if (size() >= settings.queueCommands() || bytes + size > settings.queueBytes()) {
             return false;
         }
-        waiting.add(attempt);
+        (CommandCodec.isAssignment(attempt.envelope()) ? assignments : others).add(attempt);
         bytes += size;
         return true;
     }
@@ -49,9 +56,11 @@ final class AttemptQueue {
     }
 
     private synchronized List<Attempt> takeBatch(List<Attempt> expired) {
-        List<Attempt> batch = new ArrayList<>(Math.min(waiting.size(), settings.maxCommands()));
+        List<Attempt> batch = new ArrayList<>(Math.min(size(), settings.maxCommands()));
         int batchBytes = 0;
-        while (!waiting.isEmpty() && batch.size() < settings.maxCommands()) {
+        while (!isEmpty() && batch.size() < settings.maxCommands()) {
+            boolean isAssignment = others.isEmpty() || (!wasAssignmentLast && !assignments.isEmpty());
+            Deque<Attempt> waiting = isAssignment ? assignments : others;
             Attempt next = waiting.element();
             int size = size(next);
             // A command that exceeds the size of a batch forms a batch of its own; the router has checked its size.
@@ -59,6 +68,7 @@ final class AttemptQueue {
                 break;
             }
             waiting.remove();
+            wasAssignmentLast = isAssignment;
             bytes -= size;
             if (next.deadline().isOver()) {
                 expired.add(next);
@@ -72,18 +82,20 @@ final class AttemptQueue {
 
     /** Takes everything out. */
     synchronized List<Attempt> drain() {
-        List<Attempt> all = new ArrayList<>(waiting);
-        waiting.clear();
+        List<Attempt> all = new ArrayList<>(others);
+        all.addAll(assignments);
+        others.clear();
+        assignments.clear();
         bytes = 0;
         return all;
     }
 
     synchronized boolean isEmpty() {
-        return waiting.isEmpty();
+        return size() == 0;
     }
 
     synchronized int size() {
-        return waiting.size();
+        return assignments.size() + others.size();
     }
 
     private static int size(Attempt attempt) {

@@ -1,7 +1,10 @@
 package io.usher.node.replication.codec;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
 import io.usher.proto.internal.v1.Envelope;
+import java.io.IOException;
 
 /** Encodes and decodes commands in their envelopes. A command is encoded once, by the broker that received it. */
 public final class CommandCodec {
@@ -22,5 +25,25 @@ public final class CommandCodec {
      */
     public static Proposal decode(ByteString envelope) {
         return CODEC.decode(envelope.newCodedInput());
+    }
+
+    /**
+     * Whether an {@code Envelope} holds an assignment; does not decode it.
+     *
+     * @throws FormatException when it is malformed
+     */
+    public static boolean isAssignment(ByteString envelope) {
+        CodedInputStream in = envelope.newCodedInput();
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (WireFormat.getTagFieldNumber(tag) == Envelope.ASSIGN_SESSION_FIELD_NUMBER) {
+                    return true;
+                }
+                in.skipField(tag);
+            }
+            return false;
+        } catch (IOException e) {
+            throw new FormatException("a command is malformed", e);
+        }
     }
 }

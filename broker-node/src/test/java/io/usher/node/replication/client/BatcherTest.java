@@ -3,12 +3,17 @@ package io.usher.node.replication.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.usher.core.command.AssignSession;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
+import io.usher.core.model.RequestId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.resource.ResourceId;
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.ClientInfo;
 import io.usher.node.replication.AttemptFailure;
 import io.usher.node.replication.AttemptResult;
 import io.usher.node.replication.BatchSettings;
@@ -67,6 +72,29 @@ class BatcherTest {
         consensus.commit(replica, batcher);
         assertThat(consensus.appended()).isEmpty();
         assertThat(results).hasSize(7).allMatch(result -> result instanceof AttemptResult.Done);
+    }
+
+    @Test
+    void letsOtherCommandsTakeTurnsWithAStormOfAssignments() {
+        Batcher batcher = batcher(100);
+        for (int i = 0; i < 50; i++) {
+            AssignSession logon = new AssignSession(new UserName("u" + i), new ResourceId("desk"), ClientInfo.UNKNOWN);
+            Proposal proposal = new Proposal(Optional.of(new RequestId("request-of-user-" + i)), logon);
+            batcher.offer(attempt(CommandCodec.encode(proposal), SOON, OptionalLong.empty()));
+        }
+        for (int i = 0; i < 10; i++) {
+            batcher.offer(attempt(SOON));
+        }
+
+        consensus.commit(replica, batcher);
+        consensus.commit(replica, batcher);
+
+        assertThat(consensus.appended())
+                .flatExtracting(appended -> appended.decode().proposals())
+                .extracting(proposal -> proposal.command() instanceof AssignSession logon
+                        ? logon.user().toString()
+                        : ((CreatePool) proposal.command()).id().toString())
+                .containsExactly("pool0", "u2", "pool1", "u3", "pool2", "u4");
     }
 
     @Test
