@@ -43,7 +43,7 @@ public final class FoundingPort implements AutoCloseable {
         PeerCredentials<ServerCredentials> known = PeerCredentials.server(group.tls());
         String address = group.listening().peerAddress();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(group.bindAddress(address), known.credentials());
-        ConnectionThreads.serve(builder);
+        ConnectionThreads.servePeers(builder);
         Server server = builder.addService(new Answers(founding))
                 .addService(new Misses(founding))
                 .intercept(new SiteGuard(group.site(), MembershipServiceGrpc.SERVICE_NAME))

@@ -92,7 +92,7 @@ public final class PeerChannels implements AutoCloseable {
                 .disableRetry()
                 .keepAliveTime(10, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS);
-        ConnectionThreads.serve(builder, ATTEMPT);
+        ConnectionThreads.reachPeer(builder, ATTEMPT);
         return WatchedChannel.of(builder, known.isRevoked());
     }
 

@@ -53,7 +53,7 @@ public final class PeerServer implements AutoCloseable {
         InetSocketAddress address = group.bindAddress(self.peerAddress());
         PeerCredentials<ServerCredentials> known = PeerCredentials.server(group.tls());
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, known.credentials());
-        ConnectionThreads.serve(builder);
+        ConnectionThreads.servePeers(builder);
         more.forEach(builder::addService);
         Server server = builder.addService(new PeerService(group.self(), endpoint, pings))
                 .intercept(new OriginHeader())

@@ -1,5 +1,6 @@
 package io.usher.node.wire;
 
+import com.google.common.base.Suppliers;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -13,11 +14,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
 /**
- * The event loops that serve the connections of this process with clients, agents and other brokers. gRPC has such
- * threads too, but does not tell which of them received a call. They end with the process. Thread-safe.
+ * The event loops that serve the connections of this process. gRPC has such threads too, but does not tell which of
+ * them received a call. They end with the process. Thread-safe.
  */
 public final class ConnectionThreads {
 
@@ -25,25 +27,24 @@ public final class ConnectionThreads {
     private static final int USUAL = 0;
 
     /**
-     * What a thread reads from one connection before it turns to the others: about 150 assignments. Netty would read a
-     * megabyte, and during a logon storm pings of hosts and answers of other brokers would wait for seconds.
+     * What a thread reads from one client before it turns to the others: about 40 assignments. Netty would read a
+     * megabyte, and during a logon storm the pings of hosts would wait for seconds.
      */
-    private static final int BYTES_IN_TURN = 16 << 10;
+    private static final int BYTES_IN_TURN = 4 << 10;
 
-    private static final EventLoopGroup ALL = Sockets.threads(USUAL, new DefaultThreadFactory("connections", true));
+    private static final EventLoopGroup CLIENTS = Sockets.threads(USUAL, new DefaultThreadFactory("connections", true));
+
+    /** Apart from the clients: a broker whose answers waited behind a logon storm would be taken for unreachable. */
+    private static final Supplier<EventLoopGroup> PEERS = Suppliers.memoize(() -> Sockets.threads(
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 2), new DefaultThreadFactory("peers", true)));
 
     private static final ThreadLocal<Optional<Executor>> CURRENT = ThreadLocal.withInitial(ConnectionThreads::find);
 
     private ConnectionThreads() {}
 
-    /** Makes a server use these threads. */
-    public static void serve(NettyServerBuilder port) {
-        port.bossEventLoopGroup(ALL).workerEventLoopGroup(ALL).channelType(Sockets.listening());
-    }
-
-    /** The same for a server of clients, whose connections take turns. */
-    public static void serveInTurns(NettyServerBuilder port) {
-        serve(port);
+    /** Makes a server for clients and agents use these threads. */
+    public static void serveClients(NettyServerBuilder port) {
+        port.bossEventLoopGroup(CLIENTS).workerEventLoopGroup(CLIENTS).channelType(Sockets.listening());
         port.withChildOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(
@@ -53,20 +54,25 @@ public final class ConnectionThreads {
                         .maxMessagesPerRead(1));
     }
 
+    /** Makes a server for other brokers use these threads. */
+    public static void servePeers(NettyServerBuilder port) {
+        port.bossEventLoopGroup(PEERS.get()).workerEventLoopGroup(PEERS.get()).channelType(Sockets.listening());
+    }
+
     /** Makes a server that listens at a file use these threads. */
     public static void serveAtFile(NettyServerBuilder socket) {
-        socket.bossEventLoopGroup(ALL).workerEventLoopGroup(ALL).channelType(Sockets.listeningAtFile());
+        socket.bossEventLoopGroup(CLIENTS).workerEventLoopGroup(CLIENTS).channelType(Sockets.listeningAtFile());
     }
 
     /**
-     * Makes a client connection use these threads.
+     * Makes a connection to another broker use these threads.
      *
      * @param limit time limit for connecting; without it an attempt that began while the network was down would last,
      *     with longer and longer pauses, beyond the end of the outage
      */
-    public static void serve(NettyChannelBuilder connection, Duration limit) {
+    public static void reachPeer(NettyChannelBuilder connection, Duration limit) {
         connection
-                .eventLoopGroup(ALL)
+                .eventLoopGroup(PEERS.get())
                 .channelType(Sockets.connecting())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) limit.toMillis());
     }
@@ -74,22 +80,22 @@ public final class ConnectionThreads {
     /** Makes a client connection to the socket of a server on this machine use these threads. */
     public static NettyChannelBuilder connect(Path socket) {
         return NettyChannelBuilder.forAddress(Sockets.at(socket), InsecureChannelCredentials.create())
-                .eventLoopGroup(ALL)
+                .eventLoopGroup(CLIENTS)
                 .channelType(Sockets.connectingToFile());
     }
 
-    /** Returns the event loop that the current thread runs, for later tasks; empty on any other thread. */
+    /** Returns the event loop for clients that the current thread runs, for later tasks; empty on any other thread. */
     public static Optional<Executor> current() {
         return CURRENT.get();
     }
 
     /** Returns a timer for brief tasks: the current event loop if there is one, since that wakes no other thread. */
     public static ScheduledExecutorService timer() {
-        return current().map(ScheduledExecutorService.class::cast).orElseGet(ALL::next);
+        return current().map(ScheduledExecutorService.class::cast).orElseGet(CLIENTS::next);
     }
 
     private static Optional<Executor> find() {
-        return StreamSupport.stream(ALL.spliterator(), false)
+        return StreamSupport.stream(CLIENTS.spliterator(), false)
                 .filter(EventExecutor::inEventLoop)
                 .findFirst()
                 .map(Executor.class::cast);

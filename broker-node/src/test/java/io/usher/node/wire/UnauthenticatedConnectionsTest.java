@@ -48,7 +48,7 @@ class UnauthenticatedConnectionsTest {
     void listen() throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), InsecureServerCredentials.create());
-        ConnectionThreads.serve(builder);
+        ConnectionThreads.serveClients(builder);
         connections.guard(builder);
         server = builder.intercept(new Door())
                 .addService(new HealthStatusManager().getHealthService())

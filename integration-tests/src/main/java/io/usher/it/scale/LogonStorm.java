@@ -18,7 +18,7 @@ final class LogonStorm {
         run.print(
                 "%d hosts; goal for 10,000 (C5): no error, no limit exceeded, p99 under 1,000 ms",
                 site.hosts().count());
-        run.print("round  logons  p50, ms  p99, ms  brokers, us each  seats of a host  fullest host");
+        run.print("round  logons  p50, ms  p99, ms  longest ping, ms  brokers, us each  seats of a host  fullest host");
         for (int round = 1; round <= run.rounds(); round++) {
             for (int seats : List.of(SEATS, SEATS / 10)) {
                 storm(run, round, seats);
@@ -31,15 +31,17 @@ final class LogonStorm {
         ScaleSite site = run.site();
         int logons = seats * site.hosts().count();
         site.setSeatsPerHost(seats);
+        site.hosts().pingWaits();
         long before = site.processorTime().toNanos();
         NewUsers.Batch storm = site.logons().atOnce(logons);
         long used = site.processorTime().toNanos() - before;
+        double longestPing = site.hosts().pingWaits().getMaxValue() / 1e6;
         requireFull(site);
         site.hosts().admit(storm.users());
         int fullest = site.hosts().mostSessions();
         run.print(
-                "%5d %7d %8.0f %8.0f %17d %16d %13d",
-                round, logons, storm.millis(50), storm.millis(99), used / 1_000 / logons, seats, fullest);
+                "%5d %7d %8.0f %8.0f %17.0f %17d %16d %13d",
+                round, logons, storm.millis(50), storm.millis(99), longestPing, used / 1_000 / logons, seats, fullest);
         if (fullest > seats) {
             throw new IllegalStateException("expected at most " + seats + " users on a host, found " + fullest);
         }

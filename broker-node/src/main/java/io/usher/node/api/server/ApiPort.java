@@ -160,7 +160,7 @@ public final class ApiPort {
     private Listening build() throws IOException {
         SiteRoutes routes = new SiteRoutes(sites);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(requireSafe(settings), credentials(settings));
-        ConnectionThreads.serveInTurns(builder);
+        ConnectionThreads.serveClients(builder);
         connections.guard(builder);
         limit(builder, settings);
         UnaryDispatcher other = new UnaryDispatcher(routes, settings.tls().isPresent());
