@@ -18,6 +18,7 @@ import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
 import io.usher.node.process.SuspensionClock;
 import io.usher.node.replication.ReplicatedBroker;
+import io.usher.node.replication.raft.Rehearsal;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.BrokerKey;
@@ -89,6 +90,7 @@ public final class BrokerNode implements AutoCloseable {
         BrokerNode node = new BrokerNode();
         try {
             node.open(config, common, patient);
+            Rehearsal.schedule();
             return node;
         } catch (IOException | RuntimeException e) {
             node.close();
