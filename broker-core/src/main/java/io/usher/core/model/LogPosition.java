@@ -81,7 +81,7 @@ public record LogPosition(long index, int ordinal) implements Comparable<LogPosi
     /** Derived positions differ only in the high bits of their ordinals, which a small hash table does not look at. */
     @Override
     public int hashCode() {
-        return 31 * (31 * Long.hashCode(index) + ordinal % MAX_COMMANDS) + ordinal / MAX_COMMANDS;
+        return 31 * (31 * (int) index + ordinal % MAX_COMMANDS) + ordinal / MAX_COMMANDS;
     }
 
     @Override
