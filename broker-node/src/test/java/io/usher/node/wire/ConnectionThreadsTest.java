@@ -50,6 +50,7 @@ class ConnectionThreadsTest {
     @Test
     void letsBrokersTalkWhileEveryThreadOfTheClientsIsBusy() throws IOException {
         CompletableFuture<Void> stormEnds = new CompletableFuture<>();
+        var unused = stormEnds.completeOnTimeout(null, 15, TimeUnit.SECONDS);
         // The threads take turns, so the first one comes again when all have had theirs.
         Set<Executor> busy = new HashSet<>();
         for (Executor next = ConnectionThreads.timer(); busy.add(next); next = ConnectionThreads.timer()) {
