@@ -23,7 +23,7 @@ import java.util.Map;
 
 /**
  * A connection of HTTP/2 (RFC 9113) for one request at a time. It needs no flow control: it offers the largest windows,
- * and is used no longer than the first windows of both sides last. Any thread may close it.
+ * and is replaced before the window of either side is full. Thread-safe only in {@link #close}.
  */
 final class DirectConnection implements AutoCloseable {
     /** Every server takes frames of this size, and sends no larger ones unasked. */
