@@ -32,6 +32,11 @@ class InstallationIT {
     private static final Path HOME = Path.of(System.getProperty("usher.home"));
     private static final String ARCHIVE = "lib/usher.jsa";
 
+    /** Of a site that does not exist: a dry run asks no broker. */
+    private static final String HOST_TOKEN =
+            "usher_AQIGYnJlbWVuAQ9tMS5leGFtcGxlOjc0MDAgAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+                    + "AAAAAAAAAAAOam9pblRva2Vucy83LTAQAAAAAAAAAAAAAAAAAAAAAEXjc-4";
+
     @Test
     void printsItsVersionAndNothingElse() {
         assertThat(run(HOME, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
@@ -94,6 +99,28 @@ class InstallationIT {
 
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(1)));
         assertThat(classPath(elsewhere)).endsWith("/lib/usher-broker-node.jar");
+    }
+
+    @Test
+    void pointsPamToAProgramThatIsThere(@TempDir Path root) throws IOException {
+        Files.writeString(Files.createDirectories(root.resolve("etc/xrdp")).resolve("xrdp.ini"), "[Globals]\n");
+        Files.createFile(Files.createDirectories(root.resolve("etc/pam.d")).resolve("xrdp-sesman"));
+        Path program = HOME.toRealPath().resolve("lib/check-one-time-password");
+
+        String plan = run(
+                HOME,
+                "",
+                "host",
+                "join",
+                HOST_TOKEN,
+                "--pool=office",
+                "--id=h1",
+                "--address=127.0.0.1",
+                "--root=" + root,
+                "--dry-run");
+
+        assertThat(plan).contains("expose_authtok " + program + "\n");
+        assertThat(program).isExecutable();
     }
 
     private static String classPath(Path home) {

@@ -17,7 +17,10 @@ import java.util.List;
  */
 record XrdpPamFile(MachineFolders folders, Path program) {
 
-    /** With the program of the installation that is running, which lies beside its jars. */
+    /** Commands start from this jar where the installation has it, one folder below all others. */
+    private static final String MERGED_JAR = "commands/usher.jar";
+
+    /** With the program of the installation that is running, which lies in its folder {@code lib}. */
     static XrdpPamFile of(MachineFolders folders) {
         try {
             Path jar = Path.of(XrdpPamFile.class
@@ -25,7 +28,8 @@ record XrdpPamFile(MachineFolders folders, Path program) {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            return new XrdpPamFile(folders, jar.resolveSibling(PamRule.PROGRAM));
+            String program = jar.endsWith(MERGED_JAR) ? "../" + PamRule.PROGRAM : PamRule.PROGRAM;
+            return new XrdpPamFile(folders, jar.resolveSibling(program).normalize());
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the class path consists of files", e);
         }
