@@ -1,11 +1,14 @@
 package io.usher.it.cluster;
 
+import io.usher.it.client.CallOutcome;
 import io.usher.it.client.Endpoint;
 import io.usher.it.client.UsherClient;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
+import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.GetStateDigestRequest;
+import io.usher.proto.v1.SiteServiceGrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -36,6 +39,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, LoopDisk> disks;
     private final UsherClient control;
     private final List<UsherClient> clients = new ArrayList<>();
+    private boolean isFounded;
 
     TestCluster(List<ServerProcess> brokers, Optional<Network> network, Map<String, LoopDisk> disks) {
         this.brokers = new CopyOnWriteArrayList<>(brokers);
@@ -110,12 +114,25 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits for a primary that a majority follows, according to the brokers that answer.
+     * Waits for a primary that a majority follows, according to the brokers that answer. The first primary founds the
+     * site a moment after its election, and refuses some calls until then; so that is awaited, too.
      *
      * @throws IllegalStateException when there is none in time
      */
     public ServerProcess awaitPrimary() {
+        if (!isFounded) {
+            Waiting.until(
+                    "a primary that has founded the site",
+                    ELECTION_LIMIT,
+                    () -> primary().isPresent() && hasSite());
+            isFounded = true;
+        }
         return Waiting.forValue("a primary that a majority follows", ELECTION_LIMIT, this::primary);
+    }
+
+    private boolean hasSite() {
+        return control.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance(), QUESTION_LIMIT)
+                instanceof CallOutcome.Answered;
     }
 
     /**
