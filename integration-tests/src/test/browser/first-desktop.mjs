@@ -13,5 +13,6 @@ await withBrowser(async (browser) => {
   await page.getByRole("link", { name: "desktop", exact: true }).click();
   await page.locator("canvas").waitFor();
   await page.locator("#curtain").waitFor({ state: "hidden" });
+  console.log("the desktop is shown");
   await page.getByText("The connection is interrupted").waitFor();
 }, ["--no-proxy-server"]);

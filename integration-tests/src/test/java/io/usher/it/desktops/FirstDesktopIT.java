@@ -1,6 +1,7 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.util.JsonFormat;
 import io.usher.it.browser.BrowserScript;
@@ -77,12 +78,19 @@ class FirstDesktopIT {
         }
     }
 
+    /** Returns once the tab shows the desktop, which is later than the start of its X server. */
     private static OsProcess openInBrowser(DesktopLab lab, String portal) throws Exception {
         BrowserScript.installPackages(Path.of("target"));
-        return OsProcess.start(
+        Path log = Path.of("target", "first-desktop-browser.log");
+        Files.deleteIfExists(log);
+        OsProcess browser = OsProcess.start(
                 "browser",
                 BrowserScript.command(lab.intoClientNetwork(), "first-desktop.mjs", portal, ALICE.password()),
-                Path.of("target", "first-desktop-browser.log"));
+                log);
+        await("the desktop in the tab")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(log).content().contains("the desktop is shown"));
+        return browser;
     }
 
     private static void servesPortalsUntilThePackageIsRemoved(LabServer host) {
