@@ -22,9 +22,4 @@ public record AddHost(HostId id, PoolId pool, HostSettings settings) implements 
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -155,9 +155,4 @@ public record AssignSession(
                 ? this
                 : new AssignSession(user, resource, client.withoutAddress(), groups, mayWait, prelaunch);
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -56,9 +56,4 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
     public Command asked() {
         return new ChangeSettings(List.of(), wanted);
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -91,7 +91,4 @@ public sealed interface Command
     default Command asked() {
         return this;
     }
-
-    /** Calls the method of the handler for this kind of command. */
-    <R> R accept(CommandHandler<R> handler);
 }

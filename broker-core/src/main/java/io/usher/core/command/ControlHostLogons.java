@@ -8,10 +8,4 @@ import io.usher.core.model.host.LogonControl;
  *
  * @param belowMinimum whether fewer hosts of the pool may stay open than its policy requires
  */
-public record ControlHostLogons(HostId host, LogonControl control, boolean belowMinimum) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record ControlHostLogons(HostId host, LogonControl control, boolean belowMinimum) implements Command {}

@@ -8,10 +8,4 @@ import io.usher.core.model.pool.PoolId;
  *
  * @param belowMinimum whether fewer hosts of the pool may stay open than its policy requires
  */
-public record ControlPoolLogons(PoolId pool, LogonControl control, boolean belowMinimum) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record ControlPoolLogons(PoolId pool, LogonControl control, boolean belowMinimum) implements Command {}

@@ -5,10 +5,4 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 
 /** Dedicates a host of a pool to an owner. Refused when either has a binding there already. */
-public record CreateBinding(PoolId pool, HostId host, BindingOwner owner) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record CreateBinding(PoolId pool, HostId host, BindingOwner owner) implements Command {}

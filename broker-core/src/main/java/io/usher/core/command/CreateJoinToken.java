@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param ends when it ends; a day later if it is empty
  */
 public record CreateJoinToken(JoinTokenSettings settings, String secretSha256, Optional<LogTime> ends)
-        implements Command, JoinTokenCommand {
+        implements Command {
 
     public CreateJoinToken {
         JoinToken.requireHash(secretSha256);
@@ -22,10 +22,5 @@ public record CreateJoinToken(JoinTokenSettings settings, String secretSha256, O
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -11,9 +11,4 @@ public record CreatePool(PoolId id, String description, PoolSettings settings) i
     public CreatePool {
         Pool.requireDescription(description);
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

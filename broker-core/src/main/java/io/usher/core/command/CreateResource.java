@@ -12,9 +12,4 @@ public record CreateResource(ResourceId id, ResourceKind kind, ResourceSettings 
     public FeatureLevel needs() {
         return settings.needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

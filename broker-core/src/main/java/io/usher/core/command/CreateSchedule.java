@@ -11,9 +11,4 @@ public record CreateSchedule(ScheduleId id, ScheduleSettings settings) implement
     public FeatureLevel needs() {
         return settings.needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -9,7 +9,7 @@ import io.usher.core.model.security.SignInClaims;
  *
  * @param tokenSha256 SHA-256 of the token, in hexadecimal
  */
-public record CreateSignIn(String tokenSha256, SignInClaims claims) implements Command, SignInCommand {
+public record CreateSignIn(String tokenSha256, SignInClaims claims) implements Command {
 
     public CreateSignIn {
         JoinToken.requireHash(tokenSha256);
@@ -24,10 +24,5 @@ public record CreateSignIn(String tokenSha256, SignInClaims claims) implements C
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -3,10 +3,4 @@ package io.usher.core.command;
 import io.usher.core.model.host.HostId;
 
 /** Ends the dedication of a host. Its sessions continue. */
-public record DeleteBinding(HostId host) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record DeleteBinding(HostId host) implements Command {}

@@ -3,10 +3,4 @@ package io.usher.core.command;
 import io.usher.core.model.resource.FolderId;
 
 /** Removes a folder. Refused while it contains folders or resources. */
-public record DeleteFolder(FolderId id) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record DeleteFolder(FolderId id) implements Command {}

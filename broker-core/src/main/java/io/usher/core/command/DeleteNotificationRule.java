@@ -4,15 +4,10 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.NotificationRuleId;
 
 /** Removes a rule of notifications, and resolves its open notification. */
-public record DeleteNotificationRule(NotificationRuleId id) implements Command, NotificationRuleCommand {
+public record DeleteNotificationRule(NotificationRuleId id) implements Command {
 
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.REVISED_DECISIONS;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

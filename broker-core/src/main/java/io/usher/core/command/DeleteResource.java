@@ -3,10 +3,4 @@ package io.usher.core.command;
 import io.usher.core.model.resource.ResourceId;
 
 /** Removes a resource. Its sessions continue. */
-public record DeleteResource(ResourceId id) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record DeleteResource(ResourceId id) implements Command {}

@@ -3,10 +3,4 @@ package io.usher.core.command;
 import io.usher.core.model.schedule.ScheduleId;
 
 /** Removes a schedule. The effects of its steps stay. */
-public record DeleteSchedule(ScheduleId id) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record DeleteSchedule(ScheduleId id) implements Command {}

@@ -8,7 +8,7 @@ import io.usher.core.model.security.JoinToken;
  *
  * @param tokenSha256 SHA-256 of its token, in hexadecimal
  */
-public record DeleteSignIn(String tokenSha256) implements Command, SignInCommand {
+public record DeleteSignIn(String tokenSha256) implements Command {
 
     public DeleteSignIn {
         JoinToken.requireHash(tokenSha256);
@@ -27,10 +27,5 @@ public record DeleteSignIn(String tokenSha256) implements Command, SignInCommand
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

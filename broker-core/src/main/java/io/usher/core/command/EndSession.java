@@ -6,10 +6,4 @@ import io.usher.core.model.session.SessionId;
  * Orders the host to end the session. A session whose host is lost ends at once; the host receives the order when it is
  * back.
  */
-public record EndSession(SessionId id) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record EndSession(SessionId id) implements Command {}

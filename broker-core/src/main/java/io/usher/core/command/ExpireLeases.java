@@ -26,9 +26,4 @@ public record ExpireLeases(int limit) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -24,9 +24,4 @@ public record ExpireQueue(int limit) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -26,9 +26,4 @@ public record FoundSite(
     public FoundSite(SiteId id, String displayName, SiteSettings settings) {
         this(id, displayName, settings, FeatureLevel.FIRST);
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -11,9 +11,4 @@ public record GrantRole(IdentityPattern identity, Role role) implements Command 
     public FeatureLevel needs() {
         return role == Role.PORTAL ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -31,9 +31,4 @@ public record KeepWaiting(List<QueueEntryId> ids) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

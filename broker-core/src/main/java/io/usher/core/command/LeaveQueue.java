@@ -9,9 +9,4 @@ public record LeaveQueue(QueueEntryId id) implements Command {
     public boolean isEveryday() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

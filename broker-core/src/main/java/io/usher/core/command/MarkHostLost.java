@@ -32,9 +32,4 @@ public record MarkHostLost(HostId host, HostIncarnation incarnation, Duration si
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

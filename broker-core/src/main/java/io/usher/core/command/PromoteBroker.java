@@ -23,9 +23,4 @@ public record PromoteBroker(BrokerId id, LeadCause leadCause) implements Command
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

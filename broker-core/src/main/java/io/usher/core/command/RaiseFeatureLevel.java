@@ -13,9 +13,4 @@ public record RaiseFeatureLevel(FeatureLevel level) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

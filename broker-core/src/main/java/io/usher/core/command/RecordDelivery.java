@@ -10,7 +10,7 @@ import io.usher.core.model.notification.Delivery;
  *
  * @param problem why the attempt failed, at most 200 characters; empty when it did not
  */
-public record RecordDelivery(LogPosition notification, String problem) implements Command, NotificationRuleCommand {
+public record RecordDelivery(LogPosition notification, String problem) implements Command {
 
     public RecordDelivery {
         Delivery.requireProblem(problem);
@@ -24,10 +24,5 @@ public record RecordDelivery(LogPosition notification, String problem) implement
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.REVISED_DECISIONS;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -23,9 +23,4 @@ public record RecordLead(BrokerId id, long term) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param pool of a host
  */
 public record RedeemJoinToken(LogPosition id, String secretSha256, String joiner, Optional<PoolId> pool)
-        implements Command, JoinTokenCommand {
+        implements Command {
 
     private static final int MAX_NAME = 64;
 
@@ -27,10 +27,5 @@ public record RedeemJoinToken(LogPosition id, String secretSha256, String joiner
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -20,9 +20,4 @@ public record RedeemTicket(
     public boolean isEveryday() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

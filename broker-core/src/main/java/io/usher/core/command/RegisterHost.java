@@ -66,9 +66,4 @@ public record RegisterHost(
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

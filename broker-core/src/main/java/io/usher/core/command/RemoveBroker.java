@@ -10,9 +10,4 @@ public record RemoveBroker(BrokerId id) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -42,9 +42,4 @@ public record ReportLoads(List<HostLoad> loads) implements Command {
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

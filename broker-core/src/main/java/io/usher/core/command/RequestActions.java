@@ -17,9 +17,4 @@ public record RequestActions(ActionTarget target, ActionOrder order) implements 
             throw new IllegalArgumentException("hosts are started again by host or pool, found " + target + " instead");
         }
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -7,7 +7,7 @@ import io.usher.core.model.notification.NotificationRuleId;
  * Checks whether a rule has to notify. Proposed by the primary; harmless when there is nothing to report, and for a
  * rule that is gone.
  */
-public record ReviewNotificationRule(NotificationRuleId id) implements Command, NotificationRuleCommand {
+public record ReviewNotificationRule(NotificationRuleId id) implements Command {
 
     @Override
     public boolean isEveryday() {
@@ -23,10 +23,5 @@ public record ReviewNotificationRule(NotificationRuleId id) implements Command, 
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -21,9 +21,4 @@ public record RevokeCertificates(String name, String unit) implements Command {
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

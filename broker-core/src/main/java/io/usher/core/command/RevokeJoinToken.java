@@ -4,15 +4,10 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 
 /** Removes a join token: nobody joins with it any more. */
-public record RevokeJoinToken(LogPosition id) implements Command, JoinTokenCommand {
+public record RevokeJoinToken(LogPosition id) implements Command {
 
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

@@ -19,9 +19,4 @@ public record RunScheduleStep(ScheduleId id, LogPosition created, LogTime occurr
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

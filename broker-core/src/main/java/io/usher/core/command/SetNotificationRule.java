@@ -6,18 +6,12 @@ import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.model.notification.NotificationRuleId;
 
 /** Creates or replaces a rule of notifications; with another condition it starts afresh. */
-public record SetNotificationRule(NotificationRuleId id, NotificationCondition condition)
-        implements Command, NotificationRuleCommand {
+public record SetNotificationRule(NotificationRuleId id, NotificationCondition condition) implements Command {
 
     @Override
     public FeatureLevel needs() {
         return condition.measure() == NotificationMeasure.STOPPED_SCHEDULES
                 ? FeatureLevel.THIRD
                 : FeatureLevel.REVISED_DECISIONS;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

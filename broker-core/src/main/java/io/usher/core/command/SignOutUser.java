@@ -4,15 +4,10 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.UserName;
 
 /** Ends all sign-ins of a user, and forgets the user's groups. */
-public record SignOutUser(UserName user) implements Command, SignInCommand {
+public record SignOutUser(UserName user) implements Command {
 
     @Override
     public FeatureLevel needs() {
         return FeatureLevel.THIRD;
-    }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
     }
 }

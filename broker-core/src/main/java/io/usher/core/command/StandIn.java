@@ -40,9 +40,4 @@ public record StandIn(BrokerId missing, BrokerId standby, Duration silence) impl
     public boolean isIdempotent() {
         return true;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

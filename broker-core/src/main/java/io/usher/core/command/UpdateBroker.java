@@ -20,9 +20,4 @@ public record UpdateBroker(BrokerId id, Optional<LogPosition> expected, BrokerSe
                 ? RaisedLog.NEEDED
                 : settings.standby().needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -10,10 +10,4 @@ import java.util.Optional;
  *
  * @param expected the etag that the caller has seen; empty to overwrite any version
  */
-public record UpdateFolder(FolderId id, Optional<LogPosition> expected, FolderSettings settings) implements Command {
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
-}
+public record UpdateFolder(FolderId id, Optional<LogPosition> expected, FolderSettings settings) implements Command {}

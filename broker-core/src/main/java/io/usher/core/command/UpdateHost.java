@@ -17,9 +17,4 @@ public record UpdateHost(HostId id, Optional<LogPosition> expected, HostSettings
     public FeatureLevel needs() {
         return settings.agentlessAddress().isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

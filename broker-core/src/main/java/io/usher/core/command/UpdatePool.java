@@ -18,9 +18,4 @@ public record UpdatePool(PoolId id, Optional<LogPosition> expected, String descr
     public UpdatePool {
         Pool.requireDescription(description);
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -18,9 +18,4 @@ public record UpdateResource(ResourceId id, Optional<LogPosition> expected, Reso
     public FeatureLevel needs() {
         return settings.needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -18,9 +18,4 @@ public record UpdateSchedule(ScheduleId id, Optional<LogPosition> expected, Sche
     public FeatureLevel needs() {
         return settings.needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

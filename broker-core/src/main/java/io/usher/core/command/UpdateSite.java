@@ -22,9 +22,4 @@ public record UpdateSite(Optional<LogPosition> expected, String displayName, Sit
     public FeatureLevel needs() {
         return settings.needs();
     }
-
-    @Override
-    public <R> R accept(CommandHandler<R> handler) {
-        return handler.handle(this);
-    }
 }

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  */
 final class ActionDecider {
 
+    static final CommandTable<ActionDecider> COMMANDS =
+            CommandTable.of(ActionDecider::new).on(RequestActions.class, ActionDecider::request);
+
     /** Actions of one command; the rest comes with the next. */
     static final int MOST_AT_ONCE = 4_000;
 
@@ -53,7 +56,7 @@ final class ActionDecider {
         this.context = context;
     }
 
-    Ruling request(RequestActions command) {
+    private Ruling request(RequestActions command) {
         ActionTarget target = command.target();
         if (target.host().isPresent() && view.host(target.host().get()).isEmpty()) {
             return HostDecider.notFound(target.host().get());

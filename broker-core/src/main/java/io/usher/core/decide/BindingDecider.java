@@ -25,6 +25,10 @@ import java.util.stream.Collectors;
 /** Rules of dedicated hosts, except the binding by first use. */
 public final class BindingDecider {
 
+    static final CommandTable<BindingDecider> COMMANDS = CommandTable.of(BindingDecider::new)
+            .on(CreateBinding.class, BindingDecider::create)
+            .on(DeleteBinding.class, BindingDecider::delete);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -34,7 +38,7 @@ public final class BindingDecider {
     }
 
     /** Also allowed in a pool whose hosts are not dedicated, so that it can be prepared; there it has no effect. */
-    Ruling create(CreateBinding command) {
+    private Ruling create(CreateBinding command) {
         if (view.pool(command.pool()).isEmpty()) {
             return PoolDecider.notFound(command.pool());
         }
@@ -72,7 +76,7 @@ public final class BindingDecider {
         return Ruling.answer(new BindingAnswer(binding), new BindingChanged(binding));
     }
 
-    Ruling delete(DeleteBinding command) {
+    private Ruling delete(DeleteBinding command) {
         return view.bindings().find(command.host()).isPresent()
                 ? Ruling.done(new BindingRemoved(command.host()))
                 : Ruling.refuse(RefusalReason.BINDING_NOT_FOUND, "host", command.host());

@@ -29,6 +29,14 @@ import java.util.Optional;
 /** Rules of the brokers themselves. Elections decide which one leads; the log only records it. */
 final class BrokerDecider {
 
+    static final CommandTable<BrokerDecider> COMMANDS = CommandTable.of(BrokerDecider::new)
+            .on(StandIn.class, BrokerDecider::standIn)
+            .on(PromoteBroker.class, BrokerDecider::promote)
+            .on(RecordLead.class, BrokerDecider::record)
+            .on(RegisterBroker.class, BrokerDecider::register)
+            .on(RemoveBroker.class, BrokerDecider::remove)
+            .on(UpdateBroker.class, BrokerDecider::update);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -37,7 +45,7 @@ final class BrokerDecider {
         this.context = context;
     }
 
-    Ruling register(RegisterBroker command) {
+    private Ruling register(RegisterBroker command) {
         Optional<BrokerProfile> known = view.broker(command.id());
         if (known.isPresent() && !known.get().isMember()) {
             return Ruling.refuse(RefusalReason.BROKER_REMOVED, "broker", command.id());
@@ -81,7 +89,7 @@ final class BrokerDecider {
     }
 
     /** A repetition changes nothing: the id is not used again, so it is the same broker. */
-    Ruling remove(RemoveBroker command) {
+    private Ruling remove(RemoveBroker command) {
         Optional<BrokerProfile> known = view.broker(command.id());
         if (known.isEmpty()) {
             return notFound(command.id());
@@ -95,7 +103,7 @@ final class BrokerDecider {
         return changed(known.get().removedAt(context.now(), context.position()), BrokerChange.REMOVED);
     }
 
-    Ruling update(UpdateBroker command) {
+    private Ruling update(UpdateBroker command) {
         Optional<BrokerProfile> known = member(command.id());
         if (known.isEmpty()) {
             return notFound(command.id());
@@ -110,7 +118,7 @@ final class BrokerDecider {
         });
     }
 
-    Ruling promote(PromoteBroker command) {
+    private Ruling promote(PromoteBroker command) {
         Optional<BrokerProfile> known = member(command.id());
         if (known.isEmpty()) {
             return notFound(command.id());
@@ -128,7 +136,7 @@ final class BrokerDecider {
     }
 
     /** The number of votes stays as administrators set it; the settings do not change. */
-    Ruling standIn(StandIn command) {
+    private Ruling standIn(StandIn command) {
         Optional<BrokerProfile> missing = member(command.missing());
         Optional<BrokerProfile> standby = member(command.standby());
         if (missing.isEmpty() || standby.isEmpty()) {
@@ -158,7 +166,7 @@ final class BrokerDecider {
      * Terms rise; one that is not above the latest was recorded before. A repeated record means that the broker still
      * leads.
      */
-    Ruling record(RecordLead command) {
+    private Ruling record(RecordLead command) {
         Optional<BrokerProfile> known = member(command.id());
         if (known.isEmpty()) {
             return notFound(command.id());

@@ -18,6 +18,11 @@ import java.util.Optional;
 /** Rules of folders: they form a tree of bounded depth. */
 final class FolderDecider {
 
+    static final CommandTable<FolderDecider> COMMANDS = CommandTable.of(FolderDecider::new)
+            .on(CreateFolder.class, FolderDecider::create)
+            .on(DeleteFolder.class, FolderDecider::delete)
+            .on(UpdateFolder.class, FolderDecider::update);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -26,7 +31,7 @@ final class FolderDecider {
         this.context = context;
     }
 
-    Ruling create(CreateFolder command) {
+    private Ruling create(CreateFolder command) {
         if (view.folder(command.id()).isPresent()) {
             return Ruling.refuse(RefusalReason.FOLDER_EXISTS, "folder", command.id());
         }
@@ -36,7 +41,7 @@ final class FolderDecider {
         return changed(command.id(), command.settings(), 1);
     }
 
-    Ruling update(UpdateFolder command) {
+    private Ruling update(UpdateFolder command) {
         FolderId id = command.id();
         Optional<Folder> folder = view.folder(id);
         if (folder.isEmpty()) {
@@ -46,7 +51,7 @@ final class FolderDecider {
                 .orElseGet(() -> move(id, command.settings()));
     }
 
-    Ruling delete(DeleteFolder command) {
+    private Ruling delete(DeleteFolder command) {
         FolderId id = command.id();
         if (view.folder(id).isEmpty()) {
             return notFound(id);

@@ -34,6 +34,12 @@ import java.util.Optional;
 /** Rules of registered hosts. */
 final class HostDecider {
 
+    static final CommandTable<HostDecider> COMMANDS = CommandTable.of(HostDecider::new)
+            .on(AddHost.class, HostDecider::add)
+            .on(MarkHostLost.class, HostDecider::markLost)
+            .on(RemoveHost.class, HostDecider::remove)
+            .on(UpdateHost.class, HostDecider::update);
+
     private static final String NO_AGENT = "none";
 
     private final BrokerView view;
@@ -45,7 +51,7 @@ final class HostDecider {
     }
 
     /** The host is lost until a gateway speaks for it. */
-    Ruling add(AddHost command) {
+    private Ruling add(AddHost command) {
         if (view.pool(command.pool()).isEmpty()) {
             return PoolDecider.notFound(command.pool());
         }
@@ -68,7 +74,7 @@ final class HostDecider {
         return Ruling.answer(new HostAnswer(host), new HostChanged(host, HostChange.CREATED));
     }
 
-    Ruling update(UpdateHost command) {
+    private Ruling update(UpdateHost command) {
         Optional<Host> found = view.host(command.id());
         if (found.isEmpty()) {
             return notFound(command.id());
@@ -87,7 +93,7 @@ final class HostDecider {
     }
 
     /** Only a lost host: one that is up would register again at once, and its sessions would count as unknown. */
-    Ruling remove(RemoveHost command) {
+    private Ruling remove(RemoveHost command) {
         Optional<Host> host = view.host(command.id());
         if (host.isEmpty()) {
             return notFound(command.id());
@@ -114,7 +120,7 @@ final class HostDecider {
      * Makes sure that a user never has two running sessions: sessions are given up only when the host's own lease is
      * certainly over. The primary measures the silence, and this rule checks it.
      */
-    Ruling markLost(MarkHostLost command) {
+    private Ruling markLost(MarkHostLost command) {
         Optional<Host> found = view.host(command.host());
         if (found.isEmpty()) {
             return notFound(command.host());

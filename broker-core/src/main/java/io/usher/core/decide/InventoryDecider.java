@@ -43,6 +43,9 @@ import java.util.stream.Stream;
  */
 final class InventoryDecider {
 
+    static final CommandTable<InventoryDecider> COMMANDS =
+            CommandTable.of(InventoryDecider::new).on(ReportInventory.class, InventoryDecider::report);
+
     /** Messages in one answer; the rest comes with the next. */
     private static final int MOST_MESSAGES = 256;
 
@@ -58,7 +61,7 @@ final class InventoryDecider {
         this.context = context;
     }
 
-    Ruling report(ReportInventory command) {
+    private Ruling report(ReportInventory command) {
         Optional<Refusal> badHost = TicketDecider.refuseSpeaker(view, command.host(), command.incarnation());
         if (badHost.isPresent()) {
             return new Ruling(badHost.get(), List.of());

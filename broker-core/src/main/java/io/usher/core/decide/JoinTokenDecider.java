@@ -3,7 +3,6 @@ package io.usher.core.decide;
 import io.usher.core.command.Answer.JoinTokenAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateJoinToken;
-import io.usher.core.command.JoinTokenCommand;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RevokeJoinToken;
@@ -24,6 +23,11 @@ import java.util.Optional;
 /** Rules of join tokens. The API checks beforehand who may create and revoke them. */
 final class JoinTokenDecider {
 
+    static final CommandTable<JoinTokenDecider> COMMANDS = CommandTable.of(JoinTokenDecider::new)
+            .on(CreateJoinToken.class, JoinTokenDecider::create)
+            .on(RedeemJoinToken.class, JoinTokenDecider::redeem)
+            .on(RevokeJoinToken.class, JoinTokenDecider::revoke);
+
     /** Long enough for a team to set up its machines. */
     private static final Duration USUAL_LIFE = Duration.ofDays(1);
     /** Longer ones would be passwords. */
@@ -38,13 +42,6 @@ final class JoinTokenDecider {
     JoinTokenDecider(BrokerView view, CommandContext context) {
         this.view = view;
         this.context = context;
-    }
-
-    Ruling decide(JoinTokenCommand command) {
-        if (command instanceof CreateJoinToken create) {
-            return create(create);
-        }
-        return command instanceof RedeemJoinToken redeem ? redeem(redeem) : revoke((RevokeJoinToken) command);
     }
 
     private Ruling create(CreateJoinToken command) {

@@ -35,6 +35,9 @@ import java.util.TreeMap;
  */
 final class LeaseDecider {
 
+    static final CommandTable<LeaseDecider> COMMANDS =
+            CommandTable.of(LeaseDecider::new).on(ExpireLeases.class, LeaseDecider::expire);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -43,7 +46,7 @@ final class LeaseDecider {
         this.context = context;
     }
 
-    Ruling expire(ExpireLeases command) {
+    private Ruling expire(ExpireLeases command) {
         List<Session> due = view.dueSessions(context.now(), command.limit());
         List<Event> events = new ArrayList<>();
         SortedMap<HostId, Integer> failures = new TreeMap<>();

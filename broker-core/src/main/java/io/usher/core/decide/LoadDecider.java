@@ -29,6 +29,9 @@ import java.util.TreeSet;
 /** Rules of load reports: their effect on a host, and on the estimates of its pool. */
 final class LoadDecider {
 
+    static final CommandTable<LoadDecider> COMMANDS =
+            CommandTable.of(LoadDecider::new).on(ReportLoads.class, LoadDecider::report);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -41,7 +44,7 @@ final class LoadDecider {
      * Reports of a host or incarnation that is gone are skipped: the host has changed since the primary combined them.
      * The cost of sessions is estimated from reports that came before this one.
      */
-    Ruling report(ReportLoads command) {
+    private Ruling report(ReportLoads command) {
         List<Event> events = new ArrayList<>();
         Set<PoolId> pools = new TreeSet<>();
         for (HostLoad load : command.loads()) {

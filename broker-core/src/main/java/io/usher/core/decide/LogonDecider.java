@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /** Rules of logon control, for one host or for all hosts of a pool, and of the minimum of open hosts. */
 final class LogonDecider {
 
+    static final CommandTable<LogonDecider> COMMANDS = CommandTable.of(LogonDecider::new)
+            .on(ControlHostLogons.class, LogonDecider::control)
+            .on(ControlPoolLogons.class, LogonDecider::control);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -30,7 +34,7 @@ final class LogonDecider {
         this.context = context;
     }
 
-    Ruling control(ControlHostLogons command) {
+    private Ruling control(ControlHostLogons command) {
         Optional<Host> found = view.host(command.host());
         if (found.isEmpty()) {
             return HostDecider.notFound(command.host());
@@ -44,7 +48,7 @@ final class LogonDecider {
         });
     }
 
-    Ruling control(ControlPoolLogons command) {
+    private Ruling control(ControlPoolLogons command) {
         if (view.pool(command.pool()).isEmpty()) {
             return PoolDecider.notFound(command.pool());
         }

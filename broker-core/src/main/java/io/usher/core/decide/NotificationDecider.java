@@ -3,7 +3,6 @@ package io.usher.core.decide;
 import io.usher.core.command.Answer.NotificationRuleAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.DeleteNotificationRule;
-import io.usher.core.command.NotificationRuleCommand;
 import io.usher.core.command.RecordDelivery;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReviewNotificationRule;
@@ -36,6 +35,12 @@ import java.util.TreeMap;
  * resolved when the measure has been below it for as long, at least a minute. Both are sent once.
  */
 public final class NotificationDecider {
+
+    static final CommandTable<NotificationDecider> COMMANDS = CommandTable.of(NotificationDecider::new)
+            .on(SetNotificationRule.class, NotificationDecider::set)
+            .on(DeleteNotificationRule.class, NotificationDecider::delete)
+            .on(ReviewNotificationRule.class, NotificationDecider::review)
+            .on(RecordDelivery.class, NotificationDecider::record);
 
     /** For how long delivery is tried: later the notification is out of date. */
     private static final Duration NEWS = Duration.ofMinutes(30);
@@ -79,21 +84,12 @@ public final class NotificationDecider {
                 .measure(condition);
     }
 
-    Ruling decide(NotificationRuleCommand command) {
-        if (command instanceof SetNotificationRule set) {
-            return set(set);
-        }
-        if (command instanceof DeleteNotificationRule delete) {
-            return delete(delete.id());
-        }
-        if (command instanceof ReviewNotificationRule review) {
-            return Ruling.done(view.notifications()
-                    .rule(review.id())
-                    .map(rule -> review(rule, measure(rule.condition())))
-                    .orElse(List.of())
-                    .toArray(Event[]::new));
-        }
-        return record((RecordDelivery) command);
+    private Ruling review(ReviewNotificationRule command) {
+        return Ruling.done(view.notifications()
+                .rule(command.id())
+                .map(rule -> review(rule, measure(rule.condition())))
+                .orElse(List.of())
+                .toArray(Event[]::new));
     }
 
     private Ruling set(SetNotificationRule command) {
@@ -117,7 +113,8 @@ public final class NotificationDecider {
         return Ruling.answer(new NotificationRuleAnswer(rule), events.toArray(Event[]::new));
     }
 
-    private Ruling delete(NotificationRuleId id) {
+    private Ruling delete(DeleteNotificationRule command) {
+        NotificationRuleId id = command.id();
         Optional<NotificationRule> before = view.notifications().rule(id);
         if (before.isEmpty()) {
             return Ruling.refuse(RefusalReason.NOTIFICATION_RULE_NOT_FOUND, "rule", id);

@@ -17,6 +17,11 @@ import java.util.Optional;
 /** Rules of pools. */
 final class PoolDecider {
 
+    static final CommandTable<PoolDecider> COMMANDS = CommandTable.of(PoolDecider::new)
+            .on(CreatePool.class, PoolDecider::create)
+            .on(DeletePool.class, PoolDecider::delete)
+            .on(UpdatePool.class, PoolDecider::update);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -25,7 +30,7 @@ final class PoolDecider {
         this.context = context;
     }
 
-    Ruling create(CreatePool command) {
+    private Ruling create(CreatePool command) {
         if (view.pool(command.id()).isPresent()) {
             return Ruling.refuse(RefusalReason.POOL_EXISTS, "pool", command.id());
         }
@@ -35,7 +40,7 @@ final class PoolDecider {
         return changed(new Pool(command.id(), command.description(), command.settings(), context.position()));
     }
 
-    Ruling update(UpdatePool command) {
+    private Ruling update(UpdatePool command) {
         Optional<Pool> pool = view.pool(command.id());
         if (pool.isEmpty()) {
             return notFound(command.id());
@@ -45,7 +50,7 @@ final class PoolDecider {
                         pool.get().withSettings(command.description(), command.settings(), context.position())));
     }
 
-    Ruling delete(DeletePool command) {
+    private Ruling delete(DeletePool command) {
         PoolId id = command.id();
         if (view.pool(id).isEmpty()) {
             return notFound(id);

@@ -24,6 +24,9 @@ import java.util.Optional;
  */
 final class RegistrationDecider {
 
+    static final CommandTable<RegistrationDecider> COMMANDS =
+            CommandTable.of(RegistrationDecider::new).on(RegisterHost.class, RegistrationDecider::register);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -32,7 +35,7 @@ final class RegistrationDecider {
         this.context = context;
     }
 
-    Ruling register(RegisterHost command) {
+    private Ruling register(RegisterHost command) {
         if (view.pool(command.pool()).isEmpty()) {
             return PoolDecider.notFound(command.pool());
         }

@@ -29,6 +29,11 @@ import java.util.Optional;
 /** Rules of published resources. */
 public final class ResourceDecider {
 
+    static final CommandTable<ResourceDecider> COMMANDS = CommandTable.of(ResourceDecider::new)
+            .on(CreateResource.class, ResourceDecider::create)
+            .on(DeleteResource.class, ResourceDecider::delete)
+            .on(UpdateResource.class, ResourceDecider::update);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -37,7 +42,7 @@ public final class ResourceDecider {
         this.context = context;
     }
 
-    Ruling create(CreateResource command) {
+    private Ruling create(CreateResource command) {
         if (view.resource(command.id()).isPresent()) {
             return Ruling.refuse(RefusalReason.RESOURCE_EXISTS, "resource", command.id());
         }
@@ -47,7 +52,7 @@ public final class ResourceDecider {
         return changed(command.id(), command.kind(), command.settings());
     }
 
-    Ruling update(UpdateResource command) {
+    private Ruling update(UpdateResource command) {
         Optional<Resource> resource = view.resource(command.id());
         if (resource.isEmpty()) {
             return new Ruling(notFound(command.id()), List.of());
@@ -56,7 +61,7 @@ public final class ResourceDecider {
                 .orElseGet(() -> changed(command.id(), resource.get().kind(), command.settings()));
     }
 
-    Ruling delete(DeleteResource command) {
+    private Ruling delete(DeleteResource command) {
         if (view.resource(command.id()).isEmpty()) {
             return new Ruling(notFound(command.id()), List.of());
         }

@@ -21,6 +21,11 @@ import java.util.Optional;
 /** Rules of the role table. The API checks beforehand who may change it. */
 final class RoleDecider {
 
+    static final CommandTable<RoleDecider> COMMANDS = CommandTable.of(RoleDecider::new)
+            .on(GrantRole.class, RoleDecider::grant)
+            .on(RevokeRole.class, RoleDecider::revoke)
+            .on(RevokeCertificates.class, RoleDecider::revoke);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -29,7 +34,7 @@ final class RoleDecider {
         this.context = context;
     }
 
-    Ruling grant(GrantRole command) {
+    private Ruling grant(GrantRole command) {
         RoleTable table = view.roles();
         IdentityPattern identity = view.names().identity(command.identity());
         Optional<RoleGrant> known = table.find(identity, command.role());
@@ -43,7 +48,7 @@ final class RoleDecider {
         return Ruling.answer(new RoleAnswer(grant), new RoleGranted(grant));
     }
 
-    Ruling revoke(RevokeCertificates command) {
+    private Ruling revoke(RevokeCertificates command) {
         RevokedHolder holder = new RevokedHolder(command.name(), command.unit(), context.now());
         return view.roles().revoking(holder).revoked().size() > Limits.REVOKED_HOLDERS
                 ? Ruling.refuse(
@@ -56,7 +61,7 @@ final class RoleDecider {
     }
 
     /** Without an administrator the table could be repaired only with access to a broker's files. */
-    Ruling revoke(RevokeRole command) {
+    private Ruling revoke(RevokeRole command) {
         Optional<RoleGrant> known = view.roles()
                 .find(command.identity(), command.role())
                 // Entries from earlier levels keep their spelling.

@@ -28,6 +28,9 @@ import java.util.Optional;
  */
 public final class ScalingDecider {
 
+    static final CommandTable<ScalingDecider> COMMANDS =
+            CommandTable.of(ScalingDecider::new).on(ReviewScaling.class, ScalingDecider::review);
+
     private static final long PERCENT = 100;
 
     /** The state of a pool: its open hosts, and their use. */
@@ -76,7 +79,7 @@ public final class ScalingDecider {
         return !new ScalingDecider(view, LogPosition.NONE, now).events().isEmpty();
     }
 
-    Ruling review(ReviewScaling command) {
+    private Ruling review(ReviewScaling command) {
         return Ruling.done(events().toArray(Event[]::new));
     }
 

@@ -40,6 +40,12 @@ import java.util.stream.Stream;
 /** Rules of schedules: each step of an occurrence runs once, in order, and not before its time. */
 final class ScheduleDecider {
 
+    static final CommandTable<ScheduleDecider> COMMANDS = CommandTable.of(ScheduleDecider::new)
+            .on(CreateSchedule.class, ScheduleDecider::create)
+            .on(DeleteSchedule.class, ScheduleDecider::delete)
+            .on(RunScheduleStep.class, ScheduleDecider::run)
+            .on(UpdateSchedule.class, ScheduleDecider::update);
+
     /** Sessions that one command ends in a site of the first level; in others {@link ActionDecider#MOST_AT_ONCE}. */
     private static final int MOST_ENDED_AT_FIRST_LEVEL = 5_000;
 
@@ -57,7 +63,7 @@ final class ScheduleDecider {
         this.context = context;
     }
 
-    Ruling create(CreateSchedule command) {
+    private Ruling create(CreateSchedule command) {
         if (view.schedule(command.id()).isPresent()) {
             return Ruling.refuse(RefusalReason.SCHEDULE_EXISTS, "schedule", command.id());
         }
@@ -78,7 +84,7 @@ final class ScheduleDecider {
     }
 
     /** The changed schedule is another plan: steps that were proposed for the old one are void. */
-    Ruling update(UpdateSchedule command) {
+    private Ruling update(UpdateSchedule command) {
         Optional<Schedule> found = view.schedule(command.id());
         if (found.isEmpty()) {
             return notFound(command.id());
@@ -107,13 +113,13 @@ final class ScheduleDecider {
         return Ruling.answer(new ScheduleAnswer(schedule), new ScheduleChanged(schedule));
     }
 
-    Ruling delete(DeleteSchedule command) {
+    private Ruling delete(DeleteSchedule command) {
         return view.schedule(command.id()).isEmpty()
                 ? notFound(command.id())
                 : Ruling.done(new ScheduleDeleted(command.id()));
     }
 
-    Ruling run(RunScheduleStep command) {
+    private Ruling run(RunScheduleStep command) {
         Optional<Schedule> found = view.schedule(command.id())
                 .filter(schedule -> schedule.created().equals(command.created()));
         if (found.isEmpty()) {

@@ -22,6 +22,10 @@ import java.util.Optional;
 /** Rules of actions on existing sessions. */
 public final class SessionDecider {
 
+    static final CommandTable<SessionDecider> COMMANDS = CommandTable.of(SessionDecider::new)
+            .on(DisconnectSession.class, SessionDecider::disconnect)
+            .on(EndSession.class, SessionDecider::end);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -30,7 +34,7 @@ public final class SessionDecider {
         this.context = context;
     }
 
-    Ruling disconnect(DisconnectSession command) {
+    private Ruling disconnect(DisconnectSession command) {
         Optional<Session> session = live(command.id());
         if (session.isEmpty()) {
             return notFound(command.id());
@@ -44,7 +48,7 @@ public final class SessionDecider {
      * A host that is up ends the session itself, and its next inventory confirms that; so the user keeps exactly one
      * session even during an arrival. A lost host has no lease: the session can be given up at once.
      */
-    Ruling end(EndSession command) {
+    private Ruling end(EndSession command) {
         Optional<Session> session = live(command.id());
         if (session.isEmpty()) {
             return notFound(command.id());

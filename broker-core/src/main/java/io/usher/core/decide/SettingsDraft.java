@@ -13,6 +13,9 @@ import java.util.List;
 /** Decides changes of settings one after the other, each as if those before it had been made. Writes nothing. */
 public final class SettingsDraft {
 
+    static final CommandTable<SettingsDraft> COMMANDS =
+            CommandTable.of(SettingsDraft::new).on(ChangeSettings.class, SettingsDraft::decide);
+
     private final Draft draft;
     private final CommandContext context;
 
@@ -22,14 +25,13 @@ public final class SettingsDraft {
         this.context = context;
     }
 
-    static Ruling decide(BrokerView before, CommandContext context, ChangeSettings command) {
-        SettingsDraft settings = new SettingsDraft(before, context);
+    private Ruling decide(ChangeSettings command) {
         for (int i = 0; i < command.changes().size(); i++) {
-            if (settings.add(command.changes().get(i)) instanceof Refusal refusal) {
+            if (add(command.changes().get(i)) instanceof Refusal refusal) {
                 return new Ruling(refusal.with("change", i), List.of());
             }
         }
-        return new Ruling(new Answer.Done(), settings.draft.events(), settings.draft.audit());
+        return new Ruling(new Answer.Done(), draft.events(), draft.audit());
     }
 
     /** The state with the changes so far. */

@@ -5,7 +5,6 @@ import io.usher.core.command.Answer.UserSignedOut;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
-import io.usher.core.command.SignInCommand;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.GroupsForgotten;
@@ -35,6 +34,11 @@ import java.util.TreeSet;
  */
 final class SignInDecider {
 
+    static final CommandTable<SignInDecider> COMMANDS = CommandTable.of(SignInDecider::new)
+            .on(CreateSignIn.class, SignInDecider::create)
+            .on(DeleteSignIn.class, SignInDecider::delete)
+            .on(SignOutUser.class, SignInDecider::signOut);
+
     /** A long working day. */
     private static final Duration LIFE = Duration.ofHours(12);
 
@@ -55,20 +59,19 @@ final class SignInDecider {
         this.context = context;
     }
 
-    Ruling decide(SignInCommand command) {
-        if (command instanceof SignOutUser signOut) {
-            return signOut(signOut.user());
-        }
-        if (command instanceof DeleteSignIn delete) {
-            security.signIn(delete.tokenSha256()).ifPresent(signIn -> events.add(new SignInRemoved(signIn.id())));
-        } else if (command instanceof CreateSignIn create
-                && security.signIn(create.tokenSha256()).isEmpty()) {
-            create(create);
+    private Ruling create(CreateSignIn command) {
+        if (security.signIn(command.tokenSha256()).isEmpty()) {
+            add(command);
         }
         return new Ruling(new Answer.Done(), events);
     }
 
-    private void create(CreateSignIn command) {
+    private Ruling delete(DeleteSignIn command) {
+        security.signIn(command.tokenSha256()).ifPresent(signIn -> events.add(new SignInRemoved(signIn.id())));
+        return new Ruling(new Answer.Done(), events);
+    }
+
+    private void add(CreateSignIn command) {
         SignInClaims claims = command.claims();
         SignIn signIn = new SignIn(
                 context.position(), command.tokenSha256(), claims, context.now().plus(LIFE));
@@ -113,7 +116,8 @@ final class SignInDecider {
         return gone;
     }
 
-    private Ruling signOut(UserName user) {
+    private Ruling signOut(SignOutUser command) {
+        UserName user = command.user();
         List<SignIn> own = security.signIns().of(user);
         own.forEach(signIn -> events.add(new SignInRemoved(signIn.id())));
         security.knownGroups().of(user).forEach(known -> events.add(new GroupsForgotten(known.id())));

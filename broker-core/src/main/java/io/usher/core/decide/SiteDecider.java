@@ -15,6 +15,11 @@ import java.util.Optional;
 /** Rules of the site itself. */
 final class SiteDecider {
 
+    static final CommandTable<SiteDecider> COMMANDS = CommandTable.of(SiteDecider::new)
+            .on(FoundSite.class, SiteDecider::found)
+            .on(RaiseFeatureLevel.class, SiteDecider::raise)
+            .on(UpdateSite.class, SiteDecider::update);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -23,7 +28,7 @@ final class SiteDecider {
         this.context = context;
     }
 
-    Ruling found(FoundSite command) {
+    private Ruling found(FoundSite command) {
         if (view.site().isPresent()) {
             return Ruling.refuse(
                     RefusalReason.SITE_EXISTS, "site", view.site().get().id());
@@ -32,7 +37,7 @@ final class SiteDecider {
                 command.id(), command.displayName(), command.settings(), command.featureLevel(), context.position()));
     }
 
-    Ruling update(UpdateSite command) {
+    private Ruling update(UpdateSite command) {
         Optional<Site> site = view.site();
         if (site.isEmpty()) {
             return Ruling.refuse(RefusalReason.SITE_NOT_FOUNDED);
@@ -43,7 +48,7 @@ final class SiteDecider {
     }
 
     /** Raising the site to its current level changes nothing, and a repeated request gets the same answer. */
-    Ruling raise(RaiseFeatureLevel command) {
+    private Ruling raise(RaiseFeatureLevel command) {
         Optional<Site> site = view.site();
         if (site.isEmpty()) {
             return Ruling.refuse(RefusalReason.SITE_NOT_FOUNDED);

@@ -29,6 +29,9 @@ import java.util.Optional;
 /** Rules of arrivals with a ticket. */
 final class TicketDecider {
 
+    static final CommandTable<TicketDecider> COMMANDS =
+            CommandTable.of(TicketDecider::new).on(RedeemTicket.class, TicketDecider::redeem);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -37,7 +40,7 @@ final class TicketDecider {
         this.context = context;
     }
 
-    Ruling redeem(RedeemTicket command) {
+    private Ruling redeem(RedeemTicket command) {
         Optional<Refusal> badHost = refuseSpeaker(view, command.host(), command.incarnation());
         if (badHost.isPresent()) {
             return new Ruling(badHost.get(), List.of());

@@ -292,7 +292,7 @@ class LimitsTest {
                         : method.invoke(view, arguments));
         CommandContext context = new CommandContext(new LogPosition(10, 0), view.now(), Optional.empty());
         AssignSession command = new AssignSession(new UserName(user), new ResourceId("office"), ClientInfo.UNKNOWN);
-        return new Deciders(crowded, context).handle(command).reply();
+        return Deciders.decide(crowded, context, command).reply();
     }
 
     private static <T> List<T> filled(T first, int count, IntFunction<T> another) {

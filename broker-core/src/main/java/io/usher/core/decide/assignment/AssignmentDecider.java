@@ -4,6 +4,7 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.CommandTable;
 import io.usher.core.decide.ResourceDecider;
 import io.usher.core.decide.Ruling;
 import io.usher.core.event.Event;
@@ -22,6 +23,9 @@ import java.util.Optional;
 /** Rules of an assignment, in the order of the design: resource, existing session, limits, placement. */
 public final class AssignmentDecider {
 
+    public static final CommandTable<AssignmentDecider> COMMANDS =
+            CommandTable.of(AssignmentDecider::new).on(AssignSession.class, AssignmentDecider::assignAsSpelled);
+
     private static final Access NOT_ASKED = new Access(ResourceState.ENABLED, Optional.empty(), "", List.of());
 
     private final BrokerView view;
@@ -32,8 +36,12 @@ public final class AssignmentDecider {
         this.context = context;
     }
 
+    private Ruling assignAsSpelled(AssignSession command) {
+        return assign(command.by(view.names().spelled(command.user())));
+    }
+
     /** From the third feature level on every refusal is recorded, so that support can see the data of the client. */
-    public Ruling assign(AssignSession asked) {
+    Ruling assign(AssignSession asked) {
         AssignSession command = asked.useKnownGroups() && asked.groups().isEmpty() ? withKnownGroups(asked) : asked;
         Ruling ruling = decide(command);
         return ruling.reply() instanceof Refusal refusal && view.featureLevel().covers(FeatureLevel.THIRD)

@@ -11,6 +11,7 @@ import io.usher.core.command.KeepWaiting;
 import io.usher.core.command.LeaveQueue;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.CommandTable;
 import io.usher.core.decide.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.QueueEntryChanged;
@@ -26,6 +27,12 @@ import java.util.TreeSet;
 /** Rules of the queue, except for entering it. */
 public final class QueueDecider {
 
+    public static final CommandTable<QueueDecider> COMMANDS = CommandTable.of(QueueDecider::new)
+            .on(AdmitNext.class, QueueDecider::admit)
+            .on(ExpireQueue.class, QueueDecider::expire)
+            .on(KeepWaiting.class, QueueDecider::keep)
+            .on(LeaveQueue.class, QueueDecider::leave);
+
     private final BrokerView view;
     private final CommandContext context;
 
@@ -35,7 +42,7 @@ public final class QueueDecider {
     }
 
     /** The request of the first waiting user is decided again, as if it came now. */
-    public Ruling admit(AdmitNext command) {
+    private Ruling admit(AdmitNext command) {
         if (view.pool(command.pool()).isEmpty()) {
             return moved(List.of());
         }
@@ -58,14 +65,14 @@ public final class QueueDecider {
         return new Ruling(new QueueMoved(1), events);
     }
 
-    public Ruling leave(LeaveQueue command) {
+    private Ruling leave(LeaveQueue command) {
         Optional<QueueEntry> entry = view.queueEntry(command.id());
         return entry.map(found -> List.of(left(found, RefusalReason.WAIT_CANCELLED)))
                 .map(left -> new Ruling(new Done(), QueueExit.of(view, left)))
                 .orElseGet(() -> Ruling.refuse(RefusalReason.NOT_WAITING, "entry", command.id()));
     }
 
-    public Ruling keep(KeepWaiting command) {
+    private Ruling keep(KeepWaiting command) {
         List<Event> events = new ArrayList<>();
         for (QueueEntryId id : new TreeSet<>(command.ids())) {
             view.queueEntry(id)
@@ -75,7 +82,7 @@ public final class QueueDecider {
         return moved(events);
     }
 
-    public Ruling expire(ExpireQueue command) {
+    private Ruling expire(ExpireQueue command) {
         List<QueueLeft> due = new ArrayList<>();
         for (QueueEntry entry : view.dueQueueEntries(context.now(), command.limit())) {
             boolean waitedEnough = !entry.times().deadline().isAfter(context.now());
