@@ -1,7 +1,10 @@
 package io.usher.it.desktops;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.TestCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +38,9 @@ class DesktopsIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void nobodyIsSentToAHostWhereXrdpTakesNoMoreAndADesktopOfXvncIsKept() {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/Xvnc")),
+                "this story needs Xvnc: apt install tigervnc-standalone-server");
         List<LabUser> users = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2));
         Path target = Path.of("target").toAbsolutePath();
         Path sourceTree = Path.of("..").toAbsolutePath().normalize();
