@@ -131,10 +131,11 @@ public final class Agent implements AutoCloseable {
         return entry;
     }
 
-    /** Records that the client of an admitted user is connected, until it {@linkplain #left left}. */
-    public void connected(SessionId session) {
-        loop.execute(() -> presence.connected(session));
+    /** Records an admitted user's client until it has {@linkplain #left left}. Completes when it has to be closed. */
+    public CompletionStage<Void> connected(SessionId session) {
+        var end = CompletableFuture.supplyAsync(() -> presence.connected(session), loop);
         look();
+        return end.thenCompose(ended -> ended);
     }
 
     /**

@@ -89,7 +89,6 @@ final class Orders {
     void carryOut(List<Order> orders, Consumer<Carried> carried) {
         List<Order> forSource = new ArrayList<>();
         Map<SessionId, LogPosition> toEnd = new TreeMap<>();
-        boolean isAnyTooEarly = orders.stream().anyMatch(this::isTooEarly);
         for (Order order : orders) {
             if (endsSession(order)) {
                 SessionId session = AgentResourceNames.session(order.getSession());
@@ -98,10 +97,14 @@ final class Orders {
                 refusedSessions.add(session, position);
             }
             boolean hasKey = !order.getKey().isEmpty() && !Presence.isOfArrival(order.getKey());
+            if (hasKey && endsSession(order)) {
+                presence.closeArrivingClients(AgentResourceNames.session(order.getSession()));
+            }
             if (hasKey || order.getKind() == Order.Kind.KIND_REBOOT) {
                 forSource.add(order);
             }
         }
+        boolean isAnyTooEarly = orders.stream().anyMatch(this::isTooEarly);
         sources.execute(() -> {
             Carried result = new Carried(false, List.of(), toEnd, Set.of());
             try {

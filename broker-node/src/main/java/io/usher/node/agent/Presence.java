@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Tracks the users on the host: the sessions that its source lists, which of the site's sessions they are, and the
@@ -32,6 +34,8 @@ final class Presence {
     private final Map<SessionId, Arrival> arrivals = new TreeMap<>();
     /** The sessions of connected clients, once for each client. */
     private final List<SessionId> connected = new ArrayList<>();
+    /** Completes when the connected clients of a session have to be closed. */
+    private final Map<SessionId, CompletableFuture<Void>> clientEnds = new TreeMap<>();
 
     private Optional<List<ObservedSession>> observed = Optional.empty();
 
@@ -88,9 +92,24 @@ final class Presence {
         observed.stream().flatMap(List::stream).forEach(this::bindToArrival);
     }
 
-    /** Records that a client is connected, whose user may take any time to log on. */
-    void connected(SessionId session) {
+    /**
+     * Records that a client is connected, whose user may take any time to log on.
+     *
+     * @return completes when the client has to be closed
+     */
+    CompletionStage<Void> connected(SessionId session) {
         connected.add(session);
+        return clientEnds.computeIfAbsent(session, first -> new CompletableFuture<>());
+    }
+
+    /**
+     * Closes the clients that are on their way to a desktop which has to end. The session host would keep them at an
+     * error or logon window, and the session would last as long as they stay.
+     */
+    void closeArrivingClients(SessionId session) {
+        if (sessionOfKey.containsValue(session) && arrivals.remove(session) != null) {
+            Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
+        }
     }
 
     /** Records that a client has disconnected: from now on its desktop has to appear within the time limit. */
@@ -98,6 +117,7 @@ final class Presence {
         connected.remove(session);
         arrivals.computeIfPresent(session, (same, arrival) -> new Arrival(arrival.user(), now, arrival.at()));
         if (!connected.contains(session)) {
+            clientEnds.remove(session);
             // No inventory is sent while a user's name is unknown, and a user who has left is not worth a long wait.
             unnamed.computeIfPresent(
                     session, (same, arrival) -> new UnnamedArrival(arrival.user(), now.plus(LATE_DESKTOP)));

@@ -18,8 +18,8 @@ record AgentDoorkeeper(Agent agent) implements TicketPolicy {
 
     private Admission admission(Entry entry) {
         if (entry instanceof Entry.Granted granted) {
-            agent.connected(granted.session());
-            return new Admission.Admitted(granted.session().toString(), new Visitor(agent, granted));
+            Visitor visitor = new Visitor(agent, granted, agent.connected(granted.session()));
+            return new Admission.Admitted(granted.session().toString(), visitor);
         }
         return new Admission.Refused(((Entry.Denied) entry).reason());
     }
@@ -29,7 +29,7 @@ record AgentDoorkeeper(Agent agent) implements TicketPolicy {
         agent.turnAway(token);
     }
 
-    private record Visitor(Agent agent, Entry.Granted entry) implements ConnectionListener {
+    private record Visitor(Agent agent, Entry.Granted entry, CompletionStage<Void> end) implements ConnectionListener {
 
         @Override
         public void foundNobody() {

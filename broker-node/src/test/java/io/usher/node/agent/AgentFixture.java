@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -146,9 +147,9 @@ final class AgentFixture implements AutoCloseable {
         return knock(ticket).orTimeout(10, TimeUnit.SECONDS).join();
     }
 
-    /** Has the door tell of a client that was let in. */
-    void connect(SessionId session) {
-        agent.connected(session);
+    /** Has the door tell of a client that was let in. The result completes when the door has to close it. */
+    CompletionStage<Void> connect(SessionId session) {
+        return agent.connected(session);
     }
 
     /** Has the door tell that the client is gone. */

@@ -207,6 +207,26 @@ class AgentOrdersTest {
         await().untilAsserted(() -> assertThat(fixture.sessions.observe()).isEmpty());
     }
 
+    @Test
+    void closesTheClientOfAUserWhoIsOnTheWayBackToADesktopThatHasToEnd() {
+        String desktop = fixture.sessions.arrive(new UserName("alice"));
+        fixture.sessions.disconnect(desktop);
+        fixture.awaitLease();
+        fixture.answerRedemptions(FakeBroker.entryFor("alice"));
+        Entry.Granted entry = (Entry.Granted) fixture.admit(ticket(100));
+        var closed = fixture.connect(entry.session()).toCompletableFuture();
+        await().untilAsserted(() -> assertThat(fixture.current().lastInventory().getEntriesList())
+                .extracting(ConnectRequest.InventoryEntry::getKey, ConnectRequest.InventoryEntry::getState)
+                .containsExactly(tuple(desktop, ConnectRequest.InventoryEntry.State.STATE_ARRIVING)));
+        assertThat(closed).isNotDone();
+
+        fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, desktop);
+
+        await().untilAsserted(() ->
+                assertThat(fixture.current().lastInventory().getEntriesList()).isEmpty());
+        assertThat(closed).isCompleted();
+    }
+
     private void awaitInventoryAfter(long epoch) {
         await().until(() -> fixture.current().lastInventory().getEpoch() > epoch);
     }

@@ -51,9 +51,11 @@ final class DesktopActions {
                 "the desktop should run on, process " + desktop);
         tell.accept(user.name() + " is disconnected by an administrator: the window closes, the desktop runs on");
 
+        DesktopClient atLogon = openWithWrongPassword(user);
         site.act(assignment.getSession(), "log-off", "--yes");
+        atLogon.awaitEnd(LIMIT);
         awaitEnd(user, assignment, host, Action.Kind.KIND_LOG_OFF);
-        tell.accept(user.name() + " is logged off by an administrator: the desktop is gone");
+        tell.accept(user.name() + " mistypes the password and is logged off meanwhile: window and desktop are gone");
 
         Assignment again = site.assign(user);
         DesktopClient another = open(user, again);
@@ -70,6 +72,15 @@ final class DesktopActions {
                 "the agent has told which desktop it is",
                 LIMIT,
                 () -> site.session(assignment.getSession()).getHostKey().startsWith("xrdp-"));
+        return window;
+    }
+
+    /** The client stays at the logon window of xrdp. */
+    private DesktopClient openWithWrongPassword(LabUser user) {
+        Assignment back = site.assign(user);
+        LabUser mistaken = new LabUser(user.name(), user.id(), "mistyped");
+        DesktopClient window = lab.connect(mistaken, back.getEndpoint(), back.getTicket(), 0);
+        site.awaitState(back.getSession(), Session.State.STATE_ACTIVE);
         return window;
     }
 
