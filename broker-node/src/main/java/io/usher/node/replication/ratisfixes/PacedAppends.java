@@ -83,7 +83,8 @@ public final class PacedAppends implements RpcType {
         @Override
         public long getWaitTimeMs() {
             long forEntries = notice.waitMillis(System.nanoTime());
-            long usual = isLargeUnderWay() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
+            // Ratis does not wait at all while its stream is broken, also with nothing to send (AbsentSecondaryTest).
+            long usual = isLargeUnderWay() || !hasAppendEntries() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
             if (forEntries > 0) {
                 return Math.min(usual, forEntries);
             }
