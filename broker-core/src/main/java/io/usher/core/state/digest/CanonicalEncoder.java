@@ -3,14 +3,10 @@ package io.usher.core.state.digest;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.Fault;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,19 +18,6 @@ import java.util.OptionalInt;
  * value, see {@link AddedLater}. Not thread-safe.
  */
 public final class CanonicalEncoder {
-
-    private record Component(String name, Method accessor, boolean addedLater) {}
-
-    private static final ClassValue<Component[]> COMPONENTS = new ClassValue<>() {
-        @Override
-        protected Component[] computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents())
-                    .map(CanonicalEncoder::component)
-                    .toArray(Component[]::new);
-        }
-    };
-
-    private static final Object[] NO_ARGUMENTS = {};
 
     // Holds most commands whole; larger ones go through in pieces.
     private static final int BUFFER_BYTES = 512;
@@ -99,16 +82,12 @@ public final class CanonicalEncoder {
 
     private void writeRecord(Class<?> named, Record composite) {
         writeText('r', named.getSimpleName());
-        for (Component component : COMPONENTS.get(composite.getClass())) {
-            try {
-                writeComponent(component, component.accessor().invoke(composite, NO_ARGUMENTS));
-            } catch (IllegalAccessException | InvocationTargetException e) {
-                throw new IllegalStateException("cannot read " + component.accessor(), e);
-            }
+        for (RecordField field : RecordField.of(composite)) {
+            writeComponent(field, field.read(composite));
         }
     }
 
-    private void writeComponent(Component component, Object value) {
+    private void writeComponent(RecordField component, Object value) {
         if (!component.addedLater()) {
             write(value);
         } else if (!DefaultValues.is(value)) {
@@ -116,12 +95,6 @@ public final class CanonicalEncoder {
             writeText('c', component.name());
             write(value);
         }
-    }
-
-    private static Component component(RecordComponent component) {
-        component.getAccessor().setAccessible(true);
-        return new Component(
-                component.getName(), component.getAccessor(), component.isAnnotationPresent(AddedLater.class));
     }
 
     private void writeText(char type, String text) {

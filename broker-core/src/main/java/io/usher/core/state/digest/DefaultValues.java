@@ -1,7 +1,6 @@
 package io.usher.core.state.digest;
 
 import io.usher.core.model.broker.FeatureLevel;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,7 +17,6 @@ final class DefaultValues {
     static boolean is(Object value) {
         return VALUES.contains(value)
                 || (value instanceof Record composite
-                        && Arrays.stream(composite.getClass().getRecordComponents())
-                                .allMatch(component -> is(RecordText.read(composite, component))));
+                        && RecordField.of(composite).stream().allMatch(field -> is(field.read(composite))));
     }
 }

@@ -2,8 +2,6 @@ package io.usher.core.state.digest;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,14 +34,16 @@ public final class RecordText {
     }
 
     private static void collect(String prefix, Record owner, Map<String, String> fields) {
-        for (RecordComponent component : owner.getClass().getRecordComponents()) {
-            Object value = read(owner, component);
-            if (component.isAnnotationPresent(AddedLater.class) && DefaultValues.is(value)) {
+        for (RecordField field : RecordField.of(owner)) {
+            Object value = field.read(owner);
+            if (field.addedLater() && DefaultValues.is(value)) {
                 continue;
             }
-            String path = prefix + component.getName();
+            String path = prefix + field.name();
             boolean isPosition = value instanceof LogPosition;
-            if (!isPosition && value instanceof Record inner && inner.getClass().getRecordComponents().length > 1) {
+            if (!isPosition
+                    && value instanceof Record inner
+                    && RecordField.of(inner).size() > 1) {
                 collect(path + ".", inner, fields);
             } else {
                 fields.put(path, text(value));
@@ -65,9 +65,9 @@ public final class RecordText {
             return duration.toMillis() + MILLIS;
         }
         if (value instanceof Record inner && !(value instanceof LogPosition)) {
-            RecordComponent[] components = inner.getClass().getRecordComponents();
-            return components.length == 1
-                    ? text(read(inner, components[0]))
+            List<RecordField> components = RecordField.of(inner);
+            return components.size() == 1
+                    ? text(components.get(0).read(inner))
                     : fields(inner).entrySet().stream()
                             .map(field -> field.getKey() + "=" + field.getValue())
                             .collect(Collectors.joining(" ", "{", "}"));
@@ -77,14 +77,5 @@ public final class RecordText {
         }
         // Texts, numbers and booleans; each has one form.
         return String.valueOf(value);
-    }
-
-    static Object read(Record owner, RecordComponent component) {
-        try {
-            component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(owner);
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("cannot read " + component, e);
-        }
     }
 }
