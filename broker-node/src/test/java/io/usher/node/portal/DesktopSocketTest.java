@@ -91,7 +91,7 @@ class DesktopSocketTest {
 
     @Test
     void aBrowserThatDoesNotReadHoldsTheHostUpAndLosesNothing() throws Exception {
-        long all = 96 << 20;
+        AtomicLong all = new AtomicLong(96 << 20);
         Tab tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
@@ -104,11 +104,13 @@ class DesktopSocketTest {
             await().atMost(PATIENCE)
                     .during(Duration.ofSeconds(1))
                     .until(() -> written.get() > 0 && seen.getAndSet(written.get()) == written.get());
-            assertThat(written).as("what the kernel's buffers hold").hasValueLessThan(all / 2);
+            assertThat(written).as("what the kernel's buffers hold").hasValueLessThan(all.get() / 2);
 
+            // Enough to show that the host goes on: encrypting all the rest takes most of a minute here.
+            all.set(written.get() + (4 << 20));
             tab.socket.request(Long.MAX_VALUE);
             assertThat(painting).succeedsWithin(PATIENCE);
-            await().atMost(PATIENCE).until(() -> tab.received.get() == before + all);
+            await().atMost(PATIENCE).until(() -> tab.received.get() == before + all.get());
         }
     }
 
@@ -149,10 +151,10 @@ class DesktopSocketTest {
         return secured;
     }
 
-    private static void paint(Socket host, AtomicLong written, long all) {
+    private static void paint(Socket host, AtomicLong written, AtomicLong all) {
         byte[] picture = new byte[1 << 16];
         try {
-            while (written.get() < all) {
+            while (written.get() < all.get()) {
                 host.getOutputStream().write(picture);
                 written.addAndGet(picture.length);
             }
