@@ -179,9 +179,12 @@ class UpgradeIT {
                         .filter(line -> line.contains("feature level") || line.contains("does not know"))
                         .reduce((one, next) -> next)
                         .orElse("nothing"));
+        // Whichever it meets first: the command that raises the level, or an entry that was written since.
         assertThat(log)
-                .containsPattern("feature level 1 to " + BEFORE + ", found " + (BEFORE + 1)
-                        + "|holds something that this version does not know");
+                .containsAnyOf(
+                        "the site is at feature level " + FeatureLevel.highest() + ", this version supports 1 to "
+                                + BEFORE,
+                        "holds something that this version does not know");
         b3.switchTo(present);
         b3.start();
         cluster.awaitEveryBroker();
