@@ -188,7 +188,7 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
-    <!-- Rewrites the classes of picocli so that the JVM archives them: see CommandJar. -->
+    <!-- Rewrites a few classes of libraries so that commands start sooner: see ClassPatches. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>

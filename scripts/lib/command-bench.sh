@@ -72,13 +72,20 @@ api-tls: {certificate: '$pki/b1/api.crt', key: '$pki/b1/api.key', client-ca: '$p
   tls+=(--key "$pki/admin/user.key")
   create_pool "$work/plain.log" "${plain[@]}"
   create_pool "$work/tls.log" "${tls[@]}"
+  export XDG_CONFIG_HOME="$work"
+  "$usher" login "${tls[@]}" --site usher >/dev/null
+  # All that the start script needs, and no openssl.
+  mkdir "$work/bin"
+  ln -s "$(command -v bash)" "$(command -v readlink)" "$(command -v "$java")" "$work/bin"
   for ((round = 0; round < $2; round++)); do
     {
       processor_time "$java" -version
       processor_time "$usher" --version
       processor_time "$usher" pool list "${plain[@]}"
       processor_time "$usher" pool list "${socket[@]}"
-      processor_time "$usher" pool list "${tls[@]}"
+      processor_time "$usher" pool list
+      processor_time "$usher" pool update office --description "round $round"
+      PATH="$work/bin" processor_time "$usher" pool list
     } | paste -s
   done >"$work/times"
   "$java" -version 2>&1 | sed -n 1p
@@ -86,5 +93,7 @@ api-tls: {certificate: '$pki/b1/api.crt', key: '$pki/b1/api.key', client-ca: '$p
   report "usher --version" 2
   report "usher pool list, without TLS" 3
   report "usher pool list, local socket" 4
-  report "usher pool list, mutual TLS" 5
+  report "usher pool list, signed in" 5
+  report "usher pool update, signed in" 6
+  report "usher pool list, no OpenSSL" 7
 }

@@ -8,7 +8,7 @@ License: Apache-2.0
 Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
 Requires: bash, coreutils, grep, sed
 Requires(pre): shadow-utils
-Recommends: bash-completion
+Recommends: bash-completion, openssl
 Suggests: xrdp, iproute
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no

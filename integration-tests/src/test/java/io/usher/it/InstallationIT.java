@@ -74,6 +74,7 @@ class InstallationIT {
                     .noneMatch(line -> line.contains("ch.qos.logback."))
                     .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
                     .noneMatch(line -> line.contains(" io.netty."))
+                    .noneMatch(line -> line.contains(" java.util.jar.JarFile "))
                     .hasSizeLessThan(2500);
         }
     }

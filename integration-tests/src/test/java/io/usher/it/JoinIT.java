@@ -129,6 +129,11 @@ class JoinIT {
         assertThat(joined).contains("xrdp.ini.before-usher");
         usher(line(created, "login \\S+"));
         usher("resource create desktop --pool office");
+        // Answered at once, also during an election.
+        assertThat(loadedBy("pool list --stale").lines())
+                .as("what people wait for")
+                .anyMatch(line -> line.contains(" io.usher.proto.v1.ListPoolsResponse "))
+                .noneMatch(line -> line.matches(".* (io.netty|sun.security.(ssl|x509)|java.util.jar.JarFile)\\b.*"));
 
         String session = usher("assign --user alice desktop -o name");
         kill("m1");
@@ -171,18 +176,24 @@ class JoinIT {
         return run(Files.createDirectories(folder.resolve("home")), command);
     }
 
+    private String loadedBy(String command) throws Exception {
+        Path home = folder.resolve("home");
+        assertThat(tryOnce(home, command, "-Xlog:class+load")).isZero();
+        return Files.readString(home.resolve("output.txt"));
+    }
+
     /** A command that has waited long enough on a busy machine is repeated, as it says itself. */
     private String run(Path machine, String arguments) throws Exception {
         int exit = PARTLY_DONE;
         for (int attempt = 0; attempt < 3 && exit == PARTLY_DONE; attempt++) {
-            exit = tryOnce(machine, arguments);
+            exit = tryOnce(machine, arguments, "");
         }
         String text = Files.readString(machine.resolve("output.txt"), StandardCharsets.UTF_8);
         assertThat(exit).as(arguments + ": " + text).isZero();
         return text;
     }
 
-    private static int tryOnce(Path machine, String arguments) throws Exception {
+    private static int tryOnce(Path machine, String arguments, String jvmOptions) throws Exception {
         List<String> command = new ArrayList<>(List.of(HOME + "/bin/usher"));
         command.addAll(List.of(arguments.split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -190,6 +201,7 @@ class JoinIT {
                 .redirectErrorStream(true)
                 .redirectOutput(machine.resolve("output.txt").toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("usher.build.jdk"));
+        builder.environment().put("USHER_JAVA_OPTS", jvmOptions);
         builder.environment().put("HOME", machine.toString());
         // A busy machine takes longer than people usually wait.
         builder.environment().put("USHER_TIMEOUT", "60s");

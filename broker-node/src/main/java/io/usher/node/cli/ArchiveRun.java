@@ -1,5 +1,6 @@
 package io.usher.node.cli;
 
+import com.google.common.collect.Maps;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,6 +73,7 @@ final class ArchiveRun {
         commands.command().addAll(List.of(Commands.class.getName(), address(firstPort + 3)));
         commands.environment().keySet().removeIf(name -> name.startsWith("USHER_"));
         commands.environment().putAll(caller);
+        commands.environment().put("XDG_CONFIG_HOME", folder.toAbsolutePath().toString());
         int exit = commands.start().waitFor();
         COMMANDS.forEach(command -> run(command, caller));
         BROKERS.forEach(broker -> run(List.of("broker", "promote", broker), caller));
@@ -84,12 +86,14 @@ final class ArchiveRun {
         private Commands() {}
 
         /**
-         * Calls the broker that the environment names, one without TLS, and a socket.
+         * Calls the broker that the environment names, with and without OpenSSL; one without TLS; and a socket.
          *
          * @param arguments the address of the broker without TLS
          */
         public static void main(String[] arguments) {
+            run(List.of("login", "--site=usher"), System.getenv());
             COMMANDS.forEach(command -> run(command, System.getenv()));
+            run(IS_IT_THERE, Maps.filterKeys(System.getenv(), name -> !name.equals("PATH")));
             run(IS_IT_THERE, Map.of("USHER_SERVER", arguments[0]));
             // The path of the folder may be too long for a socket, and a refused connection needs the same classes.
             run(IS_IT_THERE, Map.of("USHER_SERVER", "/dev/null"));

@@ -3,7 +3,6 @@ package io.usher.node.cli;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +20,6 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
 
 /**
  * Merges the jars of an installation into the one that commands start from. The JVM opens every jar of its class path
@@ -39,8 +35,6 @@ final class CommandJar {
 
     /** Of classes for several JDKs, those are taken that every supported one runs. */
     private static final Runtime.Version OLDEST_JDK = Runtime.Version.parse("17");
-
-    private static final int CLASS_VERSION_OFFSET = 6;
 
     private final Set<String> written = new HashSet<>();
     private final Map<String, String> services = new TreeMap<>();
@@ -93,23 +87,11 @@ final class CommandJar {
                     if (name.startsWith(SERVICES)) {
                         services.merge(name, new String(content, StandardCharsets.UTF_8) + "\n", String::concat);
                     } else if (written.add(name)) {
-                        write(name, name.startsWith("picocli/") && name.endsWith(".class") ? raised(content) : content);
+                        write(name, ClassPatches.apply(name, content));
                     }
                 }
             }
         }
-    }
-
-    /** The classes of picocli are made for Java 5. The JVM archives a class only with the frames of later versions. */
-    private static byte[] raised(byte[] classFile) {
-        ByteBuffer bytes = ByteBuffer.wrap(classFile);
-        if (bytes.getShort(CLASS_VERSION_OFFSET) > Opcodes.V1_5) {
-            return classFile;
-        }
-        bytes.putShort(CLASS_VERSION_OFFSET, (short) Opcodes.V1_8);
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
-        new ClassReader(classFile).accept(writer, 0);
-        return writer.toByteArray();
     }
 
     private void write(String name, byte[] content) throws IOException {

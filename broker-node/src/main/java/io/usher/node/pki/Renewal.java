@@ -36,9 +36,23 @@ public final class Renewal {
     }
 
     private static boolean isDue(X509Certificate certificate, Instant now) {
+        return now.isAfter(dueTime(certificate));
+    }
+
+    /**
+     * Returns after which moment a certificate should be renewed; {@link Instant#MAX} for never.
+     *
+     * @param file its own certificate first, PEM
+     * @throws IOException when it cannot be read
+     */
+    public static Instant dueTime(Path file) throws IOException {
+        return dueTime(read(file));
+    }
+
+    private static Instant dueTime(X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
         Duration whole = Duration.between(certificate.getNotBefore().toInstant(), end);
-        return whole.compareTo(LONGEST) < 0 && now.isAfter(end.minus(whole.dividedBy(PARTS)));
+        return whole.compareTo(LONGEST) < 0 ? end.minus(whole.dividedBy(PARTS)) : Instant.MAX;
     }
 
     private static X509Certificate read(Path file) throws IOException {

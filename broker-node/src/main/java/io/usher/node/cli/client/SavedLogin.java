@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +138,11 @@ public record SavedLogin(List<Address> servers, Path directory) {
 
     /** Renews the user's certificate when it is time, so that nobody has to sign in again who works every week. */
     public void renewCertificate() {
-        if (certificate().isPresent() && key().isPresent()) {
+        if (certificate().isEmpty() || key().isEmpty()) {
+            return;
+        }
+        RenewalReminder reminder = new RenewalReminder(directory.resolve(CERTIFICATE));
+        if (reminder.isDue(Instant.now())) {
             new CertificateRenewal(directory, servers, site()).tryOnce();
         }
     }

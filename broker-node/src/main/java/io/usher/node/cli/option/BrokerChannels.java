@@ -1,5 +1,6 @@
 package io.usher.node.cli.option;
 
+import com.google.common.base.Suppliers;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.Grpc;
@@ -17,19 +18,31 @@ import io.usher.node.config.Address;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.ConnectionThreads;
 import io.usher.node.wire.direct.DirectChannel;
+import io.usher.node.wire.direct.OpensslTunnels;
+import io.usher.node.wire.direct.PlainSockets;
+import io.usher.node.wire.direct.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Connections to brokers, all of one kind: with or without TLS. */
 public final class BrokerChannels implements ChannelSource {
-    private final ChannelCredentials credentials;
+    private final Supplier<ChannelCredentials> credentials;
+    /** For small calls; empty where all go through gRPC. */
+    private final Optional<? extends Transport.Factory> direct;
+
     private final List<ClientInterceptor> headers;
 
-    private BrokerChannels(ChannelCredentials credentials, List<ClientInterceptor> headers) {
+    private BrokerChannels(
+            Supplier<ChannelCredentials> credentials,
+            Optional<? extends Transport.Factory> direct,
+            List<ClientInterceptor> headers) {
         this.credentials = credentials;
+        this.direct = direct;
         this.headers = List.copyOf(headers);
     }
 
@@ -46,11 +59,11 @@ public final class BrokerChannels implements ChannelSource {
     private BrokerChannels with(ClientInterceptor header) {
         List<ClientInterceptor> more = new ArrayList<>(headers);
         more.add(header);
-        return new BrokerChannels(credentials, more);
+        return new BrokerChannels(credentials, direct, more);
     }
 
     public static BrokerChannels plain() {
-        return new BrokerChannels(InsecureChannelCredentials.create(), List.of());
+        return new BrokerChannels(InsecureChannelCredentials::create, Optional.of(new PlainSockets()), List.of());
     }
 
     /**
@@ -59,6 +72,22 @@ public final class BrokerChannels implements ChannelSource {
      * @throws CommandFailedException if a file cannot be read or is not what it should be
      */
     public static BrokerChannels secure(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
+        ChannelCredentials credentials = read(ca, certificate, key);
+        return new BrokerChannels(() -> credentials, Optional.empty(), List.of());
+    }
+
+    /** The same, through OpenSSL where that is possible. The JDK then reads the files only when a call needs it. */
+    static BrokerChannels secure(ConnectionOptions.Credentials own, Map<String, String> environment) {
+        Optional<OpensslTunnels> tunnels =
+                own.ca().flatMap(ca -> OpensslTunnels.find(environment, ca, own.certificate(), own.key()));
+        if (tunnels.isEmpty()) {
+            return secure(own.ca(), own.certificate(), own.key());
+        }
+        return new BrokerChannels(
+                Suppliers.memoize(() -> read(own.ca(), own.certificate(), own.key())), tunnels, List.of());
+    }
+
+    private static ChannelCredentials read(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
         TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
         try {
             if (ca.isPresent()) {
@@ -72,27 +101,28 @@ public final class BrokerChannels implements ChannelSource {
             throw new CommandFailedException(
                     ExitCode.USAGE, "cannot use the TLS files", FileFailureText.of(e), "check --ca, --cert and --key");
         }
-        return new BrokerChannels(builder.build(), List.of());
+        return builder.build();
     }
 
     @Override
     public ManagedChannel open(Address server) {
-        boolean isPlain = credentials instanceof InsecureChannelCredentials
-                || server.socket().isPresent();
-        return isPlain ? new DirectChannel(server, headers, () -> open(server, List.of())) : open(server, headers);
+        Optional<? extends Transport.Factory> transports =
+                server.socket().isPresent() ? Optional.of(new PlainSockets()) : direct;
+        return transports.isPresent()
+                ? new DirectChannel(server, transports.get(), headers, () -> open(server, List.of()))
+                : open(server, headers);
     }
 
     private ManagedChannel open(Address server, List<ClientInterceptor> added) {
         return ChannelSettings.build(builder(server).userAgent(DirectChannel.USER_AGENT), added);
     }
 
-    /** Only here the contents of the TLS files are looked at. */
     private ManagedChannelBuilder<?> builder(Address server) {
         if (server.socket().isPresent()) {
             return ConnectionThreads.connect(server.socket().get());
         }
         try {
-            return Grpc.newChannelBuilderForAddress(server.host(), server.port(), credentials);
+            return Grpc.newChannelBuilderForAddress(server.host(), server.port(), credentials.get());
         } catch (ManagedChannelRegistry.ProviderNotFoundException e) {
             throw new CommandFailedException(
                     ExitCode.USAGE,

@@ -8,6 +8,7 @@ import io.usher.node.config.SiteName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,8 +69,7 @@ public final class ConnectionOptions {
 
     /** Opens the API with these options. */
     BrokerClient connect(CommandSpec spec, Optional<String> requestId) {
-        BrokersToAsk brokers = BrokersToAsk.find(
-                ((UsherCommand) spec.root().userObject()).surroundings().environment(), servers, site, credentials());
+        BrokersToAsk brokers = BrokersToAsk.find(environment(spec), servers, site, credentials());
         return connect(spec, new Asked(brokers.servers(), brokers.site()), brokers.credentials(), requestId);
     }
 
@@ -129,13 +129,16 @@ public final class ConnectionOptions {
         if (timeout.isZero()) {
             throw new ParameterException(spec.commandLine(), "expected a --timeout longer than 0s");
         }
-        BrokerChannels plain =
-                own.isSecure() ? BrokerChannels.secure(own.ca(), own.certificate(), own.key()) : BrokerChannels.plain();
+        BrokerChannels plain = own.isSecure() ? BrokerChannels.secure(own, environment(spec)) : BrokerChannels.plain();
         BrokerChannels channels = asked.site().map(plain::naming).orElse(plain);
         // Without TLS all servers are on loopback.
         BrokerChannels showing =
                 tokenFile.map(TokenFile::new).map(channels::showing).orElse(channels);
         return new BrokerClient(showing, new CallSettings(asked.servers(), timeout, requestId, PAUSE));
+    }
+
+    private static Map<String, String> environment(CommandSpec spec) {
+        return ((UsherCommand) spec.root().userObject()).surroundings().environment();
     }
 
     /** A broker beyond loopback speaks TLS only, and tickets must not travel in clear. */

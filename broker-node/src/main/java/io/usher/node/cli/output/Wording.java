@@ -16,14 +16,18 @@ import java.util.Locale;
 
 /** How values of the API read in tables. */
 public final class Wording {
-    private static final DateTimeFormatter UTC_SECONDS =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssX", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter UTC_TIME_OF_DAY =
-            DateTimeFormatter.ofPattern("HH:mm:ssX", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final List<String> BYTE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
     private static final int STEP = 1024;
 
     private Wording() {}
+
+    /** Loaded only by commands that print a time. */
+    private static final class Utc {
+        static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssX", Locale.ROOT)
+                .withZone(ZoneOffset.UTC);
+        static final DateTimeFormatter TIME_OF_DAY =
+                DateTimeFormatter.ofPattern("HH:mm:ssX", Locale.ROOT).withZone(ZoneOffset.UTC);
+    }
 
     /** The last part of a resource name: {@code office} of {@code pools/office}; itself without a slash. */
     public static String id(String name) {
@@ -59,12 +63,12 @@ public final class Wording {
 
     /** A moment in UTC to the second; empty when it is not set. */
     public static String time(Timestamp time) {
-        return isUnset(time) ? "" : UTC_SECONDS.format(instant(time));
+        return isUnset(time) ? "" : Utc.SECONDS.format(instant(time));
     }
 
     /** The time of the day of a moment in UTC to the second; empty when it is not set. */
     static String timeOfDay(Timestamp time) {
-        return isUnset(time) ? "" : UTC_TIME_OF_DAY.format(instant(time));
+        return isUnset(time) ? "" : Utc.TIME_OF_DAY.format(instant(time));
     }
 
     /** Time from now until a moment: {@code in 29s}, or {@code over}. */

@@ -78,7 +78,7 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
             deliver(reply.get().headers(), reply.get().body());
             return;
         }
-        ClientCall<Q, A> call = channel.full().newCall(method, options);
+        ClientCall<Q, A> call = channel.newFullCall(method, options);
         handedOver = Optional.of(call);
         call.start(listener, headers);
         call.request(2);
@@ -90,7 +90,7 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         Deadline deadline = Objects.requireNonNull(options.getDeadline());
         HeaderBlocks.write(block, ":method", "POST");
-        HeaderBlocks.write(block, ":scheme", "http");
+        HeaderBlocks.write(block, ":scheme", channel.scheme());
         HeaderBlocks.write(block, ":authority", channel.authority());
         HeaderBlocks.write(block, ":path", "/" + method.getFullMethodName());
         HeaderBlocks.write(block, "content-type", "application/grpc");

@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * A channel without TLS that makes small unary calls itself, and opens a channel of gRPC for all others. That one also
- * takes over when no connection can be made: it tries the other addresses of a name, and has the words for what went
- * wrong. For blocking calls of one thread, with headers of text.
+ * A channel that makes small unary calls itself, and opens a channel of gRPC for all others. That one also takes over
+ * when no connection can be made: it tries the other addresses of a name, and has the words for what went wrong. For
+ * blocking calls of one thread, with headers of text.
  */
 public final class DirectChannel extends ManagedChannel {
     public static final String USER_AGENT = "usher-cli";
@@ -40,6 +40,7 @@ public final class DirectChannel extends ManagedChannel {
     private static final long LONGEST_SECONDS = 60;
 
     private final Address server;
+    private final Transport.Factory transports;
     private final Supplier<ManagedChannel> opener;
     private final Channel withHeaders;
     private Optional<DirectConnection> connection = Optional.empty();
@@ -52,8 +53,13 @@ public final class DirectChannel extends ManagedChannel {
      * @param headers see every call, whichever way it goes
      * @param opener opens the channel of gRPC to the same server
      */
-    public DirectChannel(Address server, List<ClientInterceptor> headers, Supplier<ManagedChannel> opener) {
+    public DirectChannel(
+            Address server,
+            Transport.Factory transports,
+            List<ClientInterceptor> headers,
+            Supplier<ManagedChannel> opener) {
         this.server = server;
+        this.transports = transports;
         this.opener = opener;
         this.withHeaders = ClientInterceptors.intercept(new Chooser(), headers);
     }
@@ -66,7 +72,7 @@ public final class DirectChannel extends ManagedChannel {
                     && method.getType() == MethodDescriptor.MethodType.UNARY
                     && deadline != null
                     && deadline.timeRemaining(TimeUnit.SECONDS) < LONGEST_SECONDS;
-            return isDirect ? new DirectCall<>(DirectChannel.this, method, options) : full().newCall(method, options);
+            return isDirect ? new DirectCall<>(DirectChannel.this, method, options) : newFullCall(method, options);
         }
 
         @Override
@@ -109,8 +115,8 @@ public final class DirectChannel extends ManagedChannel {
         }
         disconnect();
         try {
-            DirectConnection opened =
-                    new DirectConnection(server, DirectCall.PREFIX_BYTES + ChannelSettings.MAXIMUM_ANSWER_BYTES);
+            DirectConnection opened = new DirectConnection(
+                    transports.create(server), DirectCall.PREFIX_BYTES + ChannelSettings.MAXIMUM_ANSWER_BYTES);
             connection = Optional.of(opened);
             return within(deadline, () -> {
                 opened.connect();
@@ -154,7 +160,23 @@ public final class DirectChannel extends ManagedChannel {
         connection = Optional.empty();
     }
 
-    ManagedChannel full() {
+    /** What this program needs to start gRPC, seconds on a busy machine, is not taken from the server's time. */
+    <Q, A> ClientCall<Q, A> newFullCall(MethodDescriptor<Q, A> method, CallOptions options) {
+        long started = System.nanoTime();
+        ManagedChannel opened = full();
+        Deadline deadline = options.getDeadline();
+        return opened.newCall(
+                method,
+                deadline == null
+                        ? options
+                        : options.withDeadline(deadline.offset(System.nanoTime() - started, TimeUnit.NANOSECONDS)));
+    }
+
+    String scheme() {
+        return transports.scheme();
+    }
+
+    private ManagedChannel full() {
         if (full.isEmpty()) {
             disconnect();
             full = Optional.of(opener.get());

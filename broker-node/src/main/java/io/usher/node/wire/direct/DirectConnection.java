@@ -3,21 +3,13 @@ package io.usher.node.wire.direct;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.grpc.Status;
-import io.usher.node.config.Address;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.StandardSocketOptions;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -55,9 +47,8 @@ final class DirectConnection implements AutoCloseable {
     private static final int REFUSED_STREAM = 7;
     private static final int CANCEL = 8;
 
-    private final Address server;
+    private final Transport transport;
     private final int answerBytes;
-    private final SocketChannel socket;
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     private final DataInputStream in;
     private final OutputStream out;
@@ -88,23 +79,16 @@ final class DirectConnection implements AutoCloseable {
     }
 
     /** @param answerBytes the largest body of an answer */
-    DirectConnection(Address server, int answerBytes) throws IOException {
-        this.server = server;
+    DirectConnection(Transport transport, int answerBytes) {
+        this.transport = transport;
         this.answerBytes = answerBytes;
-        this.socket =
-                server.socket().isPresent() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
-        this.in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket)));
-        this.out = Channels.newOutputStream(socket);
+        this.in = new DataInputStream(new BufferedInputStream(transport.input()));
+        this.out = transport.output();
     }
 
-    /** Returns when the server has sent its settings. */
+    /** Returns when the server has sent its settings; with TLS both sides have accepted each other then. */
     void connect() throws IOException {
-        if (server.socket().isPresent()) {
-            socket.connect(UnixDomainSocketAddress.of(server.socket().get()));
-        } else {
-            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            socket.connect(new InetSocketAddress(InetAddress.getAllByName(server.host())[0], server.port()));
-        }
+        transport.connect();
         unsent.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
         ByteBuffer settings = ByteBuffer.allocate(18);
         settings.putShort(HEADER_TABLE_SIZE).putInt(0).putShort(ENABLE_PUSH).putInt(0);
@@ -205,6 +189,7 @@ final class DirectConnection implements AutoCloseable {
         if (unsent.size() > 0) {
             unsent.writeTo(out);
             unsent.reset();
+            out.flush();
         }
         int lengthAndType = in.readInt();
         if (lengthAndType >>> 8 > FRAME_BYTES) {
@@ -224,9 +209,9 @@ final class DirectConnection implements AutoCloseable {
     @Override
     public void close() {
         try {
-            socket.close();
+            transport.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot close the connection to " + server, e);
+            throw new UncheckedIOException("cannot close a connection", e);
         }
     }
 }

@@ -105,6 +105,17 @@ class LoginTest {
         assertThat(run("role", "whoami").code()).isEqualTo(ExitCode.DONE);
     }
 
+    /** OpenSSL fails first, and says nothing. */
+    @Test
+    void saysThatAKeyIsNotThatOfTheCertificate() {
+        login();
+
+        Run run = run("role", "whoami", "--cert=" + folder.resolve("alice.crt"), "--key=" + folder.resolve("b1.key"));
+
+        assertThat(run.code()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).contains("cannot use the TLS files", "is not that of the certificate");
+    }
+
     @Test
     void logoutRemovesTheKey() throws IOException {
         login();
@@ -133,7 +144,7 @@ class LoginTest {
     }
 
     private Run run(String... arguments) {
-        return Run.in(Map.of("HOME", folder.resolve("home").toString()), arguments);
+        return Run.in(Map.of("HOME", folder.resolve("home").toString(), "PATH", System.getenv("PATH")), arguments);
     }
 
     private static final class Callers extends RoleServiceGrpc.RoleServiceImplBase {

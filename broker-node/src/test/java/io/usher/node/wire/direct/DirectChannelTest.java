@@ -182,7 +182,7 @@ class DirectChannelTest {
     }
 
     private Channel to(int port) {
-        DirectChannel channel = new DirectChannel(new Address("127.0.0.1", port), List.of(), () -> {
+        DirectChannel channel = new DirectChannel(new Address("127.0.0.1", port), new PlainSockets(), List.of(), () -> {
             ManagedChannel full = Grpc.newChannelBuilderForAddress(
                             "127.0.0.1", port, InsecureChannelCredentials.create())
                     .build();

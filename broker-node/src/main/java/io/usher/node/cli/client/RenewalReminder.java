@@ -1,0 +1,53 @@
+package io.usher.node.cli.client;
+
+import com.google.common.primitives.Longs;
+import io.usher.node.pki.Renewal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows when a certificate is to be renewed, from a file beside it: parsing the certificate would make every command a
+ * third slower. The file has a hash of the certificate and the second, so that it counts for no other certificate.
+ */
+final class RenewalReminder {
+    private final Path certificate;
+    private final Path file;
+
+    RenewalReminder(Path certificate) {
+        this.certificate = certificate;
+        this.file = certificate.resolveSibling("renewal");
+    }
+
+    /** Whether the certificate should be renewed; also when that cannot be found out, so that the renewal says why. */
+    boolean isDue(Instant now) {
+        try {
+            String hash = Integer.toHexString(Arrays.hashCode(Files.readAllBytes(certificate))) + " ";
+            Optional<Long> noted = noted(hash);
+            return now.getEpochSecond() >= (noted.isPresent() ? noted.get() : note(hash));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(RenewalReminder.class).debug("cannot keep {}", file, e);
+            return true;
+        }
+    }
+
+    /** Empty also for a line that another command is still writing. */
+    private Optional<Long> noted(String hash) throws IOException {
+        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        return text.startsWith(hash) && text.endsWith("\n")
+                ? Optional.ofNullable(
+                        Longs.tryParse(text.substring(hash.length()).strip()))
+                : Optional.empty();
+    }
+
+    private long note(String hash) throws IOException {
+        long second = Renewal.dueTime(certificate).getEpochSecond();
+        Files.writeString(file, hash + second + "\n");
+        return second;
+    }
+}
