@@ -3,8 +3,8 @@ package io.usher.node.replication.raft;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.replication.ElectionSettings;
 import io.usher.node.replication.client.LeadershipCheck;
+import io.usher.node.replication.ratisfixes.AppenderClasses;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -93,7 +92,7 @@ public final class Rehearsal extends BaseStateMachine {
      * @throws IOException when the folder cannot be written to, or a step does not happen
      */
     static void runIn(Path temporary) throws IOException, InterruptedException {
-        initializeAppenders();
+        AppenderClasses.initialize();
         Path folder = Files.createTempDirectory(temporary, "usher-rehearsal-");
         ExecutorService votes = Executors.newSingleThreadExecutor(task -> new Thread(task, "rehearsal-votes"));
         Rehearsal rehearsal = new Rehearsal();
@@ -105,18 +104,6 @@ public final class Rehearsal extends BaseStateMachine {
         } finally {
             votes.shutdownNow();
             FileUtils.deleteFully(folder);
-        }
-    }
-
-    /**
-     * In Ratis 3.3 {@code LogAppender} and {@link LogAppenderBase} initialize each other. A real election begins with
-     * the second, and a rehearsal that began with the first at the same moment would deadlock with it for good.
-     */
-    private static void initializeAppenders() {
-        try {
-            MethodHandles.lookup().ensureInitialized(LogAppenderBase.class);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("the class is public", e);
         }
     }
 
