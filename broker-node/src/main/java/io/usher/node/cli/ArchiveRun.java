@@ -93,6 +93,7 @@ final class ArchiveRun {
         public static void main(String[] arguments) {
             run(List.of("login", "--site=usher"), System.getenv());
             COMMANDS.forEach(command -> run(command, System.getenv()));
+            run(IS_IT_THERE, Maps.filterKeys(System.getenv(), name -> !name.startsWith("USHER_")));
             run(IS_IT_THERE, Maps.filterKeys(System.getenv(), name -> !name.equals("PATH")));
             run(IS_IT_THERE, Map.of("USHER_SERVER", arguments[0]));
             // The path of the folder may be too long for a socket, and a refused connection needs the same classes.

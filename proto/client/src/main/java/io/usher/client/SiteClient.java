@@ -105,6 +105,11 @@ public final class SiteClient implements AutoCloseable {
         new Following<>(brokers, watch).run();
     }
 
+    /** Returns the broker that the next call asks first: the one that answered last. */
+    public String preferredBroker() {
+        return brokers.inOrder().get(0);
+    }
+
     /** Closes the connections. Watches return, and calls that are under way fail. */
     @Override
     public void close() {

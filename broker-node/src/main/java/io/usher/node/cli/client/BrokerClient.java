@@ -11,17 +11,19 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The API of a site as one command uses it: with the request id of the user, as a dry run, or of one broker alone. */
 public final class BrokerClient implements AutoCloseable {
     private final ChannelSource source;
     private final CallSettings settings;
+    private final Map<String, Address> servers = new LinkedHashMap<>();
     private final SiteClient client;
+    private volatile boolean isAnswered;
 
     public BrokerClient(ChannelSource source, CallSettings settings) {
         this.source = source;
         this.settings = settings;
-        Map<String, Address> servers = new LinkedHashMap<>();
         settings.servers().forEach(server -> servers.put(server.toString(), server));
         this.client = SiteClient.to(servers.keySet().toArray(String[]::new))
                 .channels(name -> source.open(Objects.requireNonNull(servers.get(name))))
@@ -47,6 +49,17 @@ public final class BrokerClient implements AutoCloseable {
 
     /** The same with a time of its own. */
     public <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        A answer = send(method, request, timeout);
+        isAnswered = true;
+        return answer;
+    }
+
+    /** The server that answered last; empty until a call has succeeded. */
+    Optional<Address> answered() {
+        return isAnswered ? Optional.ofNullable(servers.get(client.preferredBroker())) : Optional.empty();
+    }
+
+    private <Q extends Message, A extends Message> A send(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
         if (!RequestFields.isMutation(request)) {
             return client.call(method, request, timeout);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -97,9 +98,7 @@ public record SavedLogin(List<Address> servers, Path directory) {
 
     /** Makes this the login that commands use, instead of the one before at the same site. */
     public SavedLogin use() throws IOException {
-        Files.write(
-                directory.resolve(SERVERS),
-                servers.stream().map(Address::toString).toList());
+        saveServers(servers);
         String name = directory.getFileName().toString().replaceFirst("\\.new$", "");
         Path place = directory.resolveSibling(name);
         if (!place.equals(directory)) {
@@ -108,6 +107,17 @@ public record SavedLogin(List<Address> servers, Path directory) {
         }
         Files.writeString(place.resolveSibling(CURRENT), name + "\n");
         return new SavedLogin(servers, place);
+    }
+
+    /** Replaces the file as a whole: other commands read and write it meanwhile. */
+    void saveServers(List<Address> next) throws IOException {
+        Path draft = directory.resolve(SERVERS + "." + ProcessHandle.current().pid());
+        Files.write(draft, next.stream().map(Address::toString).toList());
+        Files.move(draft, directory.resolve(SERVERS), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    Instant serversSaved() throws IOException {
+        return Files.getLastModifiedTime(directory.resolve(SERVERS)).toInstant();
     }
 
     /** Removes the certificate and the key, and everything else of this login. */

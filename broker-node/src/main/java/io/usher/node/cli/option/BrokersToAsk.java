@@ -15,8 +15,9 @@ import java.util.Optional;
  *
  * @param servers in the order in which they are tried
  * @param site id of the site; empty for the only one that they serve
+ * @param login that the servers are of; empty where they are given or the default
  */
-record BrokersToAsk(List<Address> servers, Optional<String> site, Credentials credentials) {
+record BrokersToAsk(List<Address> servers, Optional<String> site, Credentials credentials, Optional<SavedLogin> login) {
 
     /** Where the packages have the broker listen for root. */
     private static final Path SOCKET = Path.of("/run/usher/broker.sock");
@@ -36,13 +37,15 @@ record BrokersToAsk(List<Address> servers, Optional<String> site, Credentials cr
             return new BrokersToAsk(
                     given.isEmpty() ? login.get().servers() : given,
                     site.or(login.get()::site),
-                    with(login.get(), credentials));
+                    with(login.get(), credentials),
+                    given.isEmpty() ? login : Optional.empty());
         }
         if (!given.isEmpty()) {
-            return new BrokersToAsk(given, site, credentials);
+            return new BrokersToAsk(given, site, credentials, Optional.empty());
         }
         boolean isForRoot = !credentials.isSecure() && credentials.tokenFile().isEmpty() && Files.isWritable(SOCKET);
-        return new BrokersToAsk(List.of(isForRoot ? Address.of(SOCKET) : ON_THIS_MACHINE), site, credentials);
+        return new BrokersToAsk(
+                List.of(isForRoot ? Address.of(SOCKET) : ON_THIS_MACHINE), site, credentials, Optional.empty());
     }
 
     /** A certificate or token of the options counts before that of the login. */

@@ -5,6 +5,7 @@ import io.usher.node.cli.Surroundings;
 import io.usher.node.cli.UsherCommand;
 import io.usher.node.cli.Version;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.client.LoginBrokers;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.telemetry.Logging;
@@ -35,18 +36,20 @@ public abstract class ClientCommand implements Callable<Integer> {
     public final Integer call() {
         Logging.start(verbosity.level());
         Printer printer = output.printer(spec, usualFormat());
-        try (BrokerClient broker = connect()) {
+        BrokersToAsk brokers = connection.brokers(spec);
+        try (BrokerClient broker = connect(brokers)) {
             ExitCode end = run(broker, printer);
             if (isDryRun() && !printer.isForPrograms()) {
                 spec.commandLine().getErr().println("Nothing was changed: this was a dry run");
                 spec.commandLine().getErr().flush();
             }
+            brokers.login().ifPresent(login -> LoginBrokers.update(login, broker, now()));
             return end.code();
         }
     }
 
-    private BrokerClient connect() {
-        BrokerClient broker = connection.connect(spec, requestId());
+    private BrokerClient connect(BrokersToAsk brokers) {
+        BrokerClient broker = connection.connect(spec, brokers, requestId());
         return isDryRun() ? broker.rehearsing() : broker;
     }
 

@@ -67,9 +67,13 @@ public final class ConnectionOptions {
             description = "Send the bearer token in this file to identify yourself.")
     private Optional<Path> tokenFile = Optional.empty();
 
+    /** Whom these options mean. */
+    BrokersToAsk brokers(CommandSpec spec) {
+        return BrokersToAsk.find(environment(spec), servers, site, credentials());
+    }
+
     /** Opens the API with these options. */
-    BrokerClient connect(CommandSpec spec, Optional<String> requestId) {
-        BrokersToAsk brokers = BrokersToAsk.find(environment(spec), servers, site, credentials());
+    BrokerClient connect(CommandSpec spec, BrokersToAsk brokers, Optional<String> requestId) {
         return connect(spec, new Asked(brokers.servers(), brokers.site()), brokers.credentials(), requestId);
     }
 

@@ -23,6 +23,7 @@ import io.usher.proto.v1.RoleServiceGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +85,33 @@ class LoginTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                 .isEqualTo("rwx------");
         assertThat(Files.readAllLines(directory.resolve("servers"))).containsExactly(address(), "b2.example:7400");
+    }
+
+    @Test
+    void asksFirstWhoAnsweredLast() throws IOException {
+        login();
+        Files.write(servers(), List.of("127.0.0.1:1", address()));
+
+        assertThat(run("role", "whoami").code()).isEqualTo(ExitCode.DONE);
+
+        assertThat(Files.readAllLines(servers())).containsExactly(address(), "b2.example:7400", "127.0.0.1:1");
+    }
+
+    @Test
+    void learnsOfNewBrokersOnceAnHour() throws IOException {
+        login();
+        Files.write(servers(), List.of(address()));
+        run("role", "whoami");
+        assertThat(Files.readAllLines(servers())).containsExactly(address());
+
+        Files.setLastModifiedTime(servers(), FileTime.from(Instant.EPOCH));
+        run("role", "whoami");
+
+        assertThat(Files.readAllLines(servers())).containsExactly(address(), "b2.example:7400");
+    }
+
+    private Path servers() {
+        return folder.resolve("home/.config/usher/_/servers");
     }
 
     @Test

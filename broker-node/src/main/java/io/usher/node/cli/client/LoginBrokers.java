@@ -1,0 +1,72 @@
+package io.usher.node.cli.client;
+
+import io.usher.client.CallFailedException;
+import io.usher.node.config.Address;
+import io.usher.proto.v1.BrokerServiceGrpc;
+import io.usher.proto.v1.ListEndpointsRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the brokers of a login up to date, so that a dead broker delays one command and not every command, and the
+ * login outlives the brokers that it began with.
+ */
+public final class LoginBrokers {
+    private static final Duration BETWEEN_QUESTIONS = Duration.ofHours(1);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    /** Addresses that the site does not name, such as that of a load balancer: they share a call's time. */
+    private static final int MOST_OTHERS = 3;
+
+    private LoginBrokers() {}
+
+    /** Learns from a command that has ended. The command has succeeded, so a failure is only logged. */
+    public static void update(SavedLogin login, BrokerClient broker, Instant now) {
+        if (broker.answered().isEmpty()) {
+            return;
+        }
+        int silent = login.servers().indexOf(broker.answered().get());
+        try {
+            if (silent > 0 || now.isAfter(login.serversSaved().plus(BETWEEN_QUESTIONS))) {
+                login.saveServers(inOrder(login.servers(), silent, endpoints(broker)));
+            }
+        } catch (IOException | CallFailedException | IllegalArgumentException e) {
+            LoggerFactory.getLogger(LoginBrokers.class)
+                    .warn("cannot update the brokers of the login: {}", e.toString());
+        }
+    }
+
+    private static List<Address> endpoints(BrokerClient broker) {
+        return broker
+                .call(BrokerServiceGrpc.getListEndpointsMethod(), ListEndpointsRequest.getDefaultInstance(), ANSWER)
+                .getEndpointsList()
+                .stream()
+                .map(endpoint -> Address.parse(endpoint.getApiAddress()))
+                .toList();
+    }
+
+    /**
+     * Returns the one that answered, those that were not asked, new ones, and last those that were passed over.
+     *
+     * @param silent how many of the known ones were passed over
+     */
+    static List<Address> inOrder(List<Address> known, int silent, List<Address> ofSite) {
+        List<Address> all = Stream.of(
+                        known.subList(silent, known.size()),
+                        ofSite.stream().filter(named -> !known.contains(named)).toList(),
+                        known.subList(0, silent))
+                .flatMap(List::stream)
+                .toList();
+        List<Address> others = all.stream()
+                .filter(address -> !ofSite.contains(address))
+                .limit(MOST_OTHERS)
+                .toList();
+        return all.stream()
+                .filter(address -> ofSite.contains(address) || others.contains(address))
+                .toList();
+    }
+}
