@@ -116,6 +116,10 @@ public final class Sockets {
     /** Returns why a connection failed, in the system's own words, for either kind of socket. */
     public static String words(Throwable failure) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        if (failure instanceof NoRouteToHostException) {
+            // Netty's own sockets give this one no text, and then add the address to that.
+            return message.replaceFirst("^null", "No route to host");
+        }
         return SYSTEM_CALL.matcher(message).replaceFirst("");
     }
 

@@ -145,7 +145,7 @@ class TableValuesTest {
                         """);
         assertThat(run.err())
                 .contains("warning: b1: its storage is not synchronous")
-                .contains("warning: b2 did not answer: connection refused");
+                .contains("warning: b2: connection refused");
     }
 
     @Test

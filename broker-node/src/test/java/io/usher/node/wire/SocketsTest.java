@@ -13,6 +13,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -60,5 +61,7 @@ class SocketsTest {
         assertThat(Sockets.words(new ConnectException("connect(..) failed with error(-111): Connection refused")))
                 .isEqualTo("Connection refused");
         assertThat(Sockets.words(new ConnectException())).isEqualTo("java.net.ConnectException");
+        assertThat(Sockets.words(new NoRouteToHostException("null: /10.0.0.1:7402")))
+                .isEqualTo("No route to host: /10.0.0.1:7402");
     }
 }

@@ -187,7 +187,7 @@ public final class BrokerCommand extends CommandGroup {
                 paramLabel = "ID",
                 converter = NameConverter.BrokerId.class,
                 required = true,
-                description = "The broker.id of the waiting broker.")
+                description = "The broker.id of the new broker, which waits or has joined.")
         private String id = "";
 
         @Mixin

@@ -66,7 +66,7 @@ public final class ClusterCommand extends CommandGroup {
                 LevelRemark.of(response).ifPresent(printer::line);
                 for (BrokerStatus status : response.getBrokersList()) {
                     if (!status.getError().isEmpty()) {
-                        err.println("warning: " + status.getBroker() + " did not answer: " + status.getError());
+                        err.println("warning: " + status.getBroker() + ": " + status.getError());
                     }
                 }
                 response.getWarningsList().forEach(warning -> err.println("warning: " + warning));

@@ -49,7 +49,7 @@ function ofBrokers(status) {
   const found = [];
   for (const broker of status.brokers) {
     if (broker.error) {
-      found.push({ level: "warning", text: `Broker ${broker.broker} does not answer: ${broker.error}` });
+      found.push({ level: "warning", text: `Broker ${broker.broker}: ${broker.error}` });
     } else if (status.hasQuorum && !broker.primary) {
       found.push({ level: "warning", text: `Broker ${broker.broker} follows no primary.` });
     } else if (broker.lag > FAR_BEHIND) {
