@@ -60,9 +60,8 @@ class JoinIT {
             Files.createDirectories(machine(name).resolve("run/systemd/system"));
             Files.createDirectories(machine(name).resolve("run/usher"));
             Files.writeString(programs.resolve("usher-broker.service"), unit(name, "server", "broker", ""));
+            Files.writeString(programs.resolve("usher-gateway.service"), unit(name, "gateway", "gateway", ""));
         }
-        Files.writeString(
-                machine("m1").resolve("programs/usher-gateway.service"), unit("m1", "gateway", "gateway", ""));
         Path xrdp = Files.createDirectories(machine("h1").resolve("etc/xrdp"));
         Files.writeString(xrdp.resolve("xrdp.ini"), "[Globals]\nport=3389\nsecurity_layer=negotiate\n");
         Files.writeString(machine("h1").resolve("programs/xrdp.service"), "exec sleep 600\n");
@@ -122,9 +121,11 @@ class JoinIT {
         }
         String created = setUp("m1", 1, "site create bremen --portal-listen " + portal);
         assertThat(created).contains("https://" + portal + "/", "usher console");
-        await().atMost(Duration.ofMinutes(1)).until(() -> health(portal) == 200);
-        setUp("m2", 2, line(created, "broker join \\S+"));
-        setUp("m3", 3, line(created, "broker join \\S+"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> health("m1", portal) == 200);
+        String second = network + "2:" + FreePorts.next(1);
+        assertThat(setUp("m2", 2, line(created, "broker join \\S+") + " --portal-listen " + second))
+                .contains("https://" + second + "/");
+        joinsAndKeepsItsGateway(line(created, "broker join \\S+"));
         String joined = setUp("h1", 4, line(created, "host join \\S+ --pool office"));
         assertThat(joined).contains("xrdp.ini.before-usher");
         usher(line(created, "login \\S+"));
@@ -139,16 +140,27 @@ class JoinIT {
         kill("m1");
 
         assertThat(usher("assign --user alice desktop -o name")).isEqualTo(session);
+        await().atMost(Duration.ofMinutes(1)).until(() -> health("m2", second) == 200);
         assertThat(usher("cluster status")).contains("PRIMARY", "SECONDARY", "NO-ANSWER");
         assertThat(setUp("h1", 4, "host leave --yes")).contains("remove host h1 from the site");
         assertThat(usher("host list -o name")).isBlank();
         assertThat(machine("h1").resolve("etc/xrdp/xrdp.ini")).content().contains("port=3389\n");
     }
 
+    private void joinsAndKeepsItsGateway(String join) throws Exception {
+        Path gateway =
+                Files.createDirectories(machine("m3").resolve("etc/usher")).resolve("gateway.yaml");
+        Files.writeString(gateway, "# by hand\n");
+
+        assertThat(setUp("m3", 3, join)).contains("Its gateway stays as it is");
+
+        assertThat(gateway).hasContent("# by hand");
+    }
+
     /** Asks as a browser that trusts the authority which the command named. */
-    private int health(String portal) throws Exception {
+    private int health(String machine, String portal) throws Exception {
         SSLContext tls = SSLContext.getInstance("TLS");
-        Path authority = machine("m1").resolve("var/lib/usher-gateway/portal-ca.crt");
+        Path authority = machine(machine).resolve("var/lib/usher-gateway/portal-ca.crt");
         tls.init(null, new TrustManager[] {ReloadedTls.trust(authority)}, null);
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + portal + "/healthz"))
                 .build();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("desktops")
 class FirstDesktopIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String PORTAL = "https://[\\d.]+/";
     private static final LabUser ALICE = LabUser.of("alice", 1);
 
     private final Path record = Path.of("target", "first-desktop.txt").toAbsolutePath();
@@ -50,22 +51,23 @@ class FirstDesktopIT {
             LabServer h1 = hostWithAlice(lab);
 
             String created = type(m1, install + "usher site create bremen");
-            type(m2, install + line(created, "usher broker join \\S+"));
+            String joined = type(m2, install + line(created, "usher broker join \\S+"));
             type(m3, install + line(created, "usher broker join \\S+"));
             type(h1, install + line(created, "usher host join \\S+ --pool \\S+"));
             String login = line(created, "usher login \\S+");
             typeAtHome(lab, login + " && usher resource create desktop --pool office");
             assertThat(commands).hasSize(10);
             assertThat(m1.type("curl --fail --silent --show-error --location --noproxy '*'"
-                            + " --cacert /var/lib/usher-gateway/portal-ca.crt " + line(created, "https://[\\d.]+/")))
+                            + " --cacert /var/lib/usher-gateway/portal-ca.crt " + line(created, PORTAL)))
                     .containsIgnoringCase("<!doctype html>");
 
-            OsProcess browser = openInBrowser(lab, line(created, "https://[\\d.]+/"));
+            OsProcess browser = openInBrowser(lab, line(created, PORTAL), line(joined, PORTAL));
             String desktop = desktopOn(h1);
             m1.close();
             assertThat(browser.awaitEnd(LIMIT))
-                    .as("the page says that it is interrupted")
+                    .as("the portal of m2 shows a desktop")
                     .isZero();
+            assertThat(desktopOn(h1)).isEqualTo(desktop);
             Assignment again = assign(lab);
             assertThat(again.getRule()).isIn(Assignment.Rule.RULE_RECONNECTED, Assignment.Rule.RULE_EXISTING_SESSION);
             lab.connect(ALICE, again.getEndpoint(), again.getTicket(), 0);
@@ -79,13 +81,13 @@ class FirstDesktopIT {
     }
 
     /** Returns once the tab shows the desktop, which is later than the start of its X server. */
-    private static OsProcess openInBrowser(DesktopLab lab, String portal) throws Exception {
+    private static OsProcess openInBrowser(DesktopLab lab, String portal, String other) throws Exception {
         BrowserScript.installPackages(Path.of("target"));
         Path log = Path.of("target", "first-desktop-browser.log");
         Files.deleteIfExists(log);
         OsProcess browser = OsProcess.start(
                 "browser",
-                BrowserScript.command(lab.intoClientNetwork(), "first-desktop.mjs", portal, ALICE.password()),
+                BrowserScript.command(lab.intoClientNetwork(), "first-desktop.mjs", portal, other, ALICE.password()),
                 log);
         await("the desktop in the tab")
                 .atMost(LIMIT)

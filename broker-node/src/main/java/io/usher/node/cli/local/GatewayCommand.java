@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         name = "gateway",
         subcommands = GatewayJoinCommand.class,
         description = {
-            "Run a gateway until SIGTERM stops it. Ordinary RDP clients connect to it and get their desktops.",
+            "Run a gateway until SIGTERM stops it. It serves the portal for browsers, and ordinary RDP clients.",
             "Flags override the environment, which overrides the file."
         },
         footer = {

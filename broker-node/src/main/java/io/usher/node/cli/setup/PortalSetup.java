@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -93,6 +94,36 @@ final class PortalSetup {
                             .toList()));
         }
         return planned;
+    }
+
+    /**
+     * Returns the steps to a gateway on a broker's machine. It leaves the port of RDP free, since this machine may
+     * become a host, too.
+     *
+     * @param brokers that of this machine first
+     */
+    List<SetupStep> besideBroker(SetupCommand command, String id, List<Address> brokers) {
+        Optional<Portal> wanted = plan(command, id, brokers.get(0)::host);
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        MachineFolders folders = command.folders();
+        String text = new ServiceText(folders).gateway(id, "desktop", false, wanted, brokers);
+        return List.of(
+                new OwnGatewayCertificate(
+                        folders, id, command.surroundings().clock().instant()),
+                new WrittenConfiguration(folders.configuration(Service.GATEWAY), command.name(), text),
+                new StartService(
+                        new MachineService(Service.GATEWAY, folders, command.programs()),
+                        "browsers can connect",
+                        wanted.get()::missing));
+    }
+
+    /** Those that the other brokers of the site need, too, each behind a blank. */
+    String sharedOptions() {
+        return isUnwanted
+                ? " --no-portal"
+                : sharedNames.stream().map(name -> " --name " + name).collect(Collectors.joining());
     }
 
     private Optional<String> whyNotFree() {

@@ -5,7 +5,6 @@ import io.usher.node.cli.client.NewJoinToken;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.setup.MachineFolders.Service;
-import io.usher.node.cli.setup.PortalSetup.Portal;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.JoinToken;
 import io.usher.proto.v1.JoinToken.Purpose;
@@ -77,21 +76,8 @@ public final class SiteCreateCommand extends SetupCommand {
                 new GrantedRole(broker, Role.ROLE_PORTAL, "ou:gateways"),
                 new GrantedRole(broker, Role.ROLE_ADMIN, "cn:" + administrator())));
         pool.ifPresent(first -> steps.add(new CreatedPool(broker, first)));
-        portal.plan(this, id, api::host).ifPresent(wanted -> steps.addAll(gateway(id, api, wanted)));
+        steps.addAll(portal.besideBroker(this, id, List.of(api)));
         return new SetupPlan(steps);
-    }
-
-    /** It leaves the port of RDP free, since this machine may become a host, too. */
-    private List<SetupStep> gateway(String id, Address api, Portal wanted) {
-        MachineFolders folders = folders();
-        String text = new ServiceText(folders).gateway(id, "desktop", false, Optional.of(wanted), List.of(api));
-        return List.of(
-                new FirstGatewayCertificate(folders, id, surroundings().clock().instant()),
-                new WrittenConfiguration(folders.configuration(Service.GATEWAY), name(), text),
-                new StartService(
-                        new MachineService(Service.GATEWAY, folders, programs()),
-                        "browsers can connect",
-                        wanted::missing));
     }
 
     /** What a broker is called by others and by itself. */
@@ -107,7 +93,7 @@ public final class SiteCreateCommand extends SetupCommand {
         out.println("After that 'usher token create' makes new tokens.");
         out.println();
         out.println("On two more machines, so that the site goes on without any one of them:");
-        out.println("  usher broker join " + token(of(Purpose.PURPOSE_BROKER)));
+        out.println("  usher broker join " + token(of(Purpose.PURPOSE_BROKER)) + portal.sharedOptions());
         out.println("On each machine with desktops:");
         out.println("  usher host join " + token(of(Purpose.PURPOSE_HOST)) + " --pool " + host);
         out.println("On your own machine, to administer the site as " + administrator() + ":");

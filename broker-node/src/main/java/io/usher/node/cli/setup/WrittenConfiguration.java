@@ -96,9 +96,17 @@ final class WrittenConfiguration implements SetupStep {
         return first.lookingAt() && first.group(1).equals(checksum(present.substring(first.end())));
     }
 
+    /** Whether there is a file that did not come from this command. */
+    boolean isOfSomebodyElse() {
+        return Files.exists(file) && !read().startsWith(signature());
+    }
+
+    private String signature() {
+        return "# Written by '" + command + "'";
+    }
+
     private String whole() {
-        return "# Written by '" + command + "', which replaces it only while it is unchanged. [" + checksum(text)
-                + "]\n" + text;
+        return signature() + ", which replaces it only while it is unchanged. [" + checksum(text) + "]\n" + text;
     }
 
     private String read() {

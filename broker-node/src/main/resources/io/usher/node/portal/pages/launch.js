@@ -6,8 +6,11 @@ import { text } from "./texts.js";
 // Longer than a gateway waits for brokers or for a change in the queue.
 const PATIENCE = 25_000;
 const LONGEST_PAUSE = 5_000;
+// Longer than a gateway takes to restart, or an address to move.
+const LONG_AWAY = 30_000;
 
 async function insist(name, request) {
+  const begun = performance.now();
   for (let wait = 250; ; wait = Math.min(2 * wait, LONGEST_PAUSE)) {
     try {
       return await call(name, request, PATIENCE);
@@ -15,7 +18,8 @@ async function insist(name, request) {
       if (!(error instanceof Refusal && error.isTemporary)) {
         throw error;
       }
-      showProgress(text("interrupted"), text("comingBack"));
+      const isGone = error.code === "unreachable" && performance.now() - begun > LONG_AWAY;
+      showProgress(text("interrupted"), text(isGone ? "stillTrying" : "comingBack"));
       // By chance, so that the tabs of a whole office do not ask at the same moment.
       await pause(wait * (0.5 + Math.random()));
     }

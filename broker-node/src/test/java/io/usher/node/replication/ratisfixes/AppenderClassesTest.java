@@ -51,7 +51,8 @@ class AppenderClassesTest {
         FreshRatis() {
             super(
                     Stream.of(AppenderClasses.class, LogAppender.class, LogAppenderBase.class, ReflectionUtils.class)
-                            .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                            .map(type ->
+                                    type.getProtectionDomain().getCodeSource().getLocation())
                             .toArray(URL[]::new),
                     AppenderClassesTest.class.getClassLoader());
         }
@@ -62,7 +63,8 @@ class AppenderClassesTest {
                 // Nothing shows that a thread waits for a class, so the election gets the time to come that far.
                 Uninterruptibles.joinUninterruptibly(start(election), Duration.ofMillis(200));
             }
-            if (!name.startsWith("org.apache.ratis.server.") && !name.startsWith(ReflectionUtils.class.getName())
+            if (!name.startsWith("org.apache.ratis.server.")
+                    && !name.startsWith(ReflectionUtils.class.getName())
                     && !name.equals(AppenderClasses.class.getName())) {
                 return super.loadClass(name, resolve);
             }

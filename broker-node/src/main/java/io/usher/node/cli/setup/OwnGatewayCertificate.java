@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 
-/** Issues the certificate of the gateway on a site's first machine, which has the authority and so needs no token. */
-record FirstGatewayCertificate(MachineFolders folders, String machine, Instant now) implements SetupStep {
+/** Issues the certificate of the gateway on a broker's machine, which has the authority and so needs no token. */
+record OwnGatewayCertificate(MachineFolders folders, String machine, Instant now) implements SetupStep {
     private static final int LONGEST_MACHINE = 55;
 
     private TlsDirectory directory() {
