@@ -91,7 +91,9 @@ final class ArchiveRun {
          * @param arguments the address of the broker without TLS
          */
         public static void main(String[] arguments) {
-            run(List.of("login", "--site=usher"), System.getenv());
+            // The first of the two fails, so that the login is updated later.
+            String servers = "--server=" + arguments[0] + "," + System.getenv("USHER_SERVER");
+            run(List.of("login", "--site=usher", servers), System.getenv());
             COMMANDS.forEach(command -> run(command, System.getenv()));
             run(IS_IT_THERE, Maps.filterKeys(System.getenv(), name -> !name.startsWith("USHER_")));
             run(IS_IT_THERE, Maps.filterKeys(System.getenv(), name -> !name.equals("PATH")));

@@ -4,6 +4,7 @@ import io.usher.client.CallFailedException;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.BrokerServiceGrpc;
 import io.usher.proto.v1.ListEndpointsRequest;
+import io.usher.proto.v1.ReadConsistency;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * login outlives the brokers that it began with.
  */
 public final class LoginBrokers {
-    private static final Duration BETWEEN_QUESTIONS = Duration.ofHours(1);
+    private static final Duration BETWEEN_QUESTIONS = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     /** Addresses that the site does not name, such as that of a load balancer: they share a call's time. */
@@ -40,11 +41,12 @@ public final class LoginBrokers {
         }
     }
 
+    /** Also without a quorum, when people type the most. */
     private static List<Address> endpoints(BrokerClient broker) {
-        return broker
-                .call(BrokerServiceGrpc.getListEndpointsMethod(), ListEndpointsRequest.getDefaultInstance(), ANSWER)
-                .getEndpointsList()
-                .stream()
+        ListEndpointsRequest request = ListEndpointsRequest.newBuilder()
+                .setConsistency(ReadConsistency.READ_CONSISTENCY_STALE)
+                .build();
+        return broker.call(BrokerServiceGrpc.getListEndpointsMethod(), request, ANSWER).getEndpointsList().stream()
                 .map(endpoint -> Address.parse(endpoint.getApiAddress()))
                 .toList();
     }

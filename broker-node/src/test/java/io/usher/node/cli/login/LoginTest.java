@@ -98,7 +98,7 @@ class LoginTest {
     }
 
     @Test
-    void learnsOfNewBrokersOnceAnHour() throws IOException {
+    void learnsOfNewBrokersFromTimeToTime() throws IOException {
         login();
         Files.write(servers(), List.of(address()));
         run("role", "whoami");

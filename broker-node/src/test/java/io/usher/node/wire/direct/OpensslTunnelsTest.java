@@ -21,6 +21,7 @@ import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.PoolServiceGrpc;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,7 +237,8 @@ class OpensslTunnelsTest {
                 .trustManager(ReloadedTls.trust(folder.resolve("ca.crt")))
                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                 .build();
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(HERE, 0), credentials)
+        Server server = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
                 .addService(new PoolServiceGrpc.PoolServiceImplBase() {
                     @Override
                     public void listPools(ListPoolsRequest request, StreamObserver<ListPoolsResponse> answer) {
