@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows when a certificate is to be renewed, from a file beside it: parsing the certificate would make every command a
- * third slower. The file has a hash of the certificate and the second, so that it counts for no other certificate.
+ * Knows when a certificate is to be renewed, from a file beside it: to parse the certificate, every command would start
+ * the JDK's cryptography. The file has a hash of the certificate before the time, so that it counts for no other one.
  */
 final class RenewalReminder {
     private final Path certificate;
