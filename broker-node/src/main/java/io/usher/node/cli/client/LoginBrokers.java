@@ -20,20 +20,20 @@ public final class LoginBrokers {
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    /** Addresses that the site does not name, such as that of a load balancer: they share a call's time. */
+    /** Of addresses that the site does not name, such as a load balancer's. Each shortens the time of an attempt. */
     private static final int MOST_OTHERS = 3;
 
     private LoginBrokers() {}
 
-    /** Learns from a command that has ended. The command has succeeded, so a failure is only logged. */
+    /** Runs after a command has done its work, so a failure is only logged. */
     public static void update(SavedLogin login, BrokerClient broker, Instant now) {
         if (broker.answered().isEmpty()) {
             return;
         }
-        int silent = login.servers().indexOf(broker.answered().get());
+        int passedOver = login.servers().indexOf(broker.answered().get());
         try {
-            if (silent > 0 || now.isAfter(login.serversSaved().plus(BETWEEN_QUESTIONS))) {
-                login.saveServers(inOrder(login.servers(), silent, endpoints(broker)));
+            if (passedOver > 0 || now.isAfter(login.serversSaved().plus(BETWEEN_QUESTIONS))) {
+                login.saveServers(inOrder(login.servers(), passedOver, endpoints(broker)));
             }
         } catch (IOException | CallFailedException | IllegalArgumentException e) {
             LoggerFactory.getLogger(LoginBrokers.class)
@@ -41,7 +41,7 @@ public final class LoginBrokers {
         }
     }
 
-    /** Also without a quorum, when people type the most. */
+    /** A stale read, so that commands do not wait for it while the site has no quorum. */
     private static List<Address> endpoints(BrokerClient broker) {
         ListEndpointsRequest request = ListEndpointsRequest.newBuilder()
                 .setConsistency(ReadConsistency.READ_CONSISTENCY_STALE)
@@ -54,13 +54,13 @@ public final class LoginBrokers {
     /**
      * Returns the one that answered, those that were not asked, new ones, and last those that were passed over.
      *
-     * @param silent how many of the known ones were passed over
+     * @param passedOver how many of the known ones were passed over
      */
-    static List<Address> inOrder(List<Address> known, int silent, List<Address> ofSite) {
+    static List<Address> inOrder(List<Address> known, int passedOver, List<Address> ofSite) {
         List<Address> all = Stream.of(
-                        known.subList(silent, known.size()),
+                        known.subList(passedOver, known.size()),
                         ofSite.stream().filter(named -> !known.contains(named)).toList(),
-                        known.subList(0, silent))
+                        known.subList(0, passedOver))
                 .flatMap(List::stream)
                 .toList();
         List<Address> others = all.stream()

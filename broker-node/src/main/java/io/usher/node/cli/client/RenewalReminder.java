@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows when a certificate is to be renewed, from a file beside it: to parse the certificate, every command would start
- * the JDK's cryptography. The file has a hash of the certificate before the time, so that it counts for no other one.
+ * Keeps the time of a certificate's renewal in a file beside it, so that commands need not start the JDK's cryptography
+ * to parse the certificate. The file also has a hash of the certificate, and is written anew when that changes.
  */
 final class RenewalReminder {
     private final Path certificate;

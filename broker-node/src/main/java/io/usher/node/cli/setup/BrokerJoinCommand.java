@@ -70,7 +70,7 @@ public final class BrokerJoinCommand extends JoinCommand {
         return new SetupPlan(steps);
     }
 
-    /** They follow the vote within seconds. */
+    /** The gateway's certificate needs the authority's keys, which a new broker fetches from another one. */
     private Optional<String> missingKeys() {
         return AuthorityFiles.areThere(new TlsDirectory(folders().certificates(Service.BROKER)))
                 ? Optional.empty()

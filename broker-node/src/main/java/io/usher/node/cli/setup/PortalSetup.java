@@ -100,7 +100,7 @@ final class PortalSetup {
      * Returns the steps to a gateway on a broker's machine. It leaves the port of RDP free, since this machine may
      * become a host, too.
      *
-     * @param brokers that of this machine first
+     * @param brokers for the gateway to call, beginning with the broker of this machine
      */
     List<SetupStep> besideBroker(SetupCommand command, String id, List<Address> brokers) {
         Optional<Portal> wanted = plan(command, id, brokers.get(0)::host);
@@ -119,7 +119,7 @@ final class PortalSetup {
                         wanted.get()::missing));
     }
 
-    /** Those that the other brokers of the site need, too, each behind a blank. */
+    /** Returns the options that 'broker join' needs for the same kind of portal, each behind a blank. */
     String sharedOptions() {
         return isUnwanted
                 ? " --no-portal"

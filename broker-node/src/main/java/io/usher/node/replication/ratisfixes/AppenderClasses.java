@@ -4,9 +4,9 @@ import java.lang.invoke.MethodHandles;
 import org.apache.ratis.server.leader.LogAppenderBase;
 
 /**
- * In Ratis 3.3 {@code LogAppender} and {@link LogAppenderBase} initialize each other. An election with gRPC begins with
- * the second, and a server with another transport with the first: at the same moment they deadlock for good. This can
- * go when {@code AppenderClassesTest} finds that the interface no longer loads an appender.
+ * In Ratis 3.3 {@code LogAppender} and {@link LogAppenderBase} initialize each other, so two threads deadlock if each
+ * begins with another of the two. An election begins with {@code LogAppenderBase}; a rehearsal must do the same.
+ * {@code AppenderClassesTest} fails with a Ratis that does not have this cycle.
  */
 public final class AppenderClasses {
     private AppenderClasses() {}

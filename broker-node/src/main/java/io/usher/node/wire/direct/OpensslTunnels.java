@@ -21,16 +21,17 @@ import org.slf4j.LoggerFactory;
  * Transports with TLS, each through a process of {@code openssl s_client}. A JVM that has just started interprets its
  * cryptography, and takes twenty times as long for a handshake.
  *
- * <p>A tunnel must accept no server that the JDK would refuse. It may refuse more, since the JDK tries next.
+ * <p>A tunnel checks the authority, name, dates and purpose of the server's certificate. It may refuse more than the
+ * JDK does, since the JDK tries next.
  */
 public final class OpensslTunnels implements Transport.Factory {
 
-    /** Bytes pass as they are, and the process ends with its input, also when this one is killed. */
+    /** Bytes pass unchanged, and s_client ends with its input, so also when the command is killed. */
     private static final List<String> AS_A_PIPE = List.of("s_client", "-quiet", "-no_ign_eof", "-nocommands");
 
     private static final List<String> PROTOCOLS = List.of("-tls1_3", "-alpn", "h2");
 
-    /** Without the first of these, s_client goes on with any certificate. Before version 3 it refuses the last. */
+    /** Without -verify_return_error, s_client accepts any certificate. OpenSSL 1 fails at -no-CAstore. */
     private static final List<String> VERIFICATION =
             List.of("-verify_return_error", "-auth_level", "2", "-no-CApath", "-no-CAstore");
 
@@ -72,7 +73,7 @@ public final class OpensslTunnels implements Transport.Factory {
         return Optional.of(new OpensslTunnels(command));
     }
 
-    /** Never one of the current directory. */
+    /** Relative folders of the search path are skipped: the current directory may belong to anybody. */
     private static Optional<Path> program(String searchPath) {
         for (String directory : searchPath.split(File.pathSeparator, -1)) {
             if (directory.startsWith("/") && new File(directory, "openssl").canExecute()) {

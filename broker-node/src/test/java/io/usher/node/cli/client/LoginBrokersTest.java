@@ -19,8 +19,8 @@ class LoginBrokersTest {
             a load balancer answers      | lb m1          | 0 | m1 m2    | lb m1 m2
             too many others are dropped  | m4 m5 m3 m2 m1 | 1 | m5 m6    | m5 m3 m2 m1 m6
             """)
-    void ordersTheBrokers(String story, String known, int silent, String ofSite, String expected) {
-        assertThat(LoginBrokers.inOrder(addresses(known), silent, addresses(ofSite)))
+    void ordersTheBrokers(String story, String known, int passedOver, String ofSite, String expected) {
+        assertThat(LoginBrokers.inOrder(addresses(known), passedOver, addresses(ofSite)))
                 .as(story)
                 .isEqualTo(addresses(expected));
     }
