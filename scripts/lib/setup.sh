@@ -27,10 +27,19 @@ leave_to_owner() {
   local path made=()
   : "${root:?}"
   [[ "$(id -u)" == 0 ]] || return 0
-  for path in "$root"/.usher "$root"/target "$root"/*/target "$root"/*/src/{main/npm,test/browser}/node_modules; do
+  for path in "$root"/.usher "$root"/target "$root"/*/target "$root"/*/src/{main/npm,test/browser}/node_modules \
+    "$root"/{proto,scripts/js}/node_modules; do
     [[ ! -e "$path" ]] || made+=("$path")
   done
   ((${#made[@]} == 0)) || chown -R --reference="$root/pom.xml" "${made[@]}"
+}
+
+# Installs what the package-lock.json of a folder names, unless exactly that is installed.
+install_npm_packages() {
+  cmp -s "$1/package-lock.json" "$1/node_modules/.checked-lock" && return
+  # A transfer that hangs is given up and tried again, not after five minutes as by default.
+  (cd "$1" && npm ci --ignore-scripts --loglevel=error --fetch-timeout=60000 --fetch-retries=4 </dev/null >/dev/null)
+  cp "$1/package-lock.json" "$1/node_modules/.checked-lock"
 }
 
 # The Debian or Ubuntu package that brings a tool.

@@ -1,0 +1,27 @@
+// The rules of scripts/check-js. Patterns are relative to the root of the repository.
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+  js.configs.recommended,
+  {
+    linterOptions: { reportUnusedDisableDirectives: "error" },
+    languageOptions: { globals: globals.browser },
+    rules: {
+      "eqeqeq": "error",
+      "no-var": "error",
+      "prefer-const": "error",
+      // The limits that TidyTest sets for Java.
+      "max-len": ["error", 120],
+      "max-lines": ["error", 400],
+      "max-lines-per-function": ["error", 40],
+      "max-params": ["error", 5]
+    }
+  },
+  {
+    // Tests run in Node, but pass functions to the browser, so they see the globals of both.
+    files: ["**/src/test/**"],
+    languageOptions: { globals: globals.node },
+    rules: { "max-lines-per-function": ["error", 60] }
+  }
+];
