@@ -1,14 +1,10 @@
 package io.usher.node.agent.session;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -21,17 +17,14 @@ import org.slf4j.LoggerFactory;
  */
 final class SesmanLimits {
     private static final Logger LOG = LoggerFactory.getLogger(SesmanLimits.class);
-    private static final Path USUAL = Path.of("/etc/xrdp/sesman.ini");
     private static final String SESSION_MANAGER = "xrdp-sesman";
     /** Since xrdp 0.10 the session manager starts this process for each session, and has a last display number. */
     private static final String SESSION_EXECUTIVE = "xrdp-sesexec";
 
     private static final Path LOGS = Path.of("/var/log");
-    private static final long MAXIMUM_BYTES = 1 << 20;
     private static final int MAXIMUM_SESSIONS = 100_000;
     private static final int FIRST_DISPLAY = 10;
     private static final int LAST_DISPLAY = 63;
-    private static final Pattern SECTION = Pattern.compile("\\[(.*)]");
     private static final Pattern PLAIN_PATH = Pattern.compile("/[ -~]+");
     private static final Pattern PLAIN_NAME = Pattern.compile("[ -~]+");
     private static final Pattern NUMBER = Pattern.compile("([0-9]{1,9}).*");
@@ -58,14 +51,11 @@ final class SesmanLimits {
                 .filter(process -> process.name().equals(SESSION_MANAGER))
                 .findFirst();
         Optional<HostProcess> inFull = manager.isPresent() ? processes.withArguments(manager.get()) : Optional.empty();
-        Path file = inFull.flatMap(found -> configuration(found.arguments())).orElse(USUAL);
+        Path file = inFull.flatMap(found -> configuration(found.arguments())).orElse(SesmanFile.DEFAULT);
         try {
-            if (Files.size(file) > MAXIMUM_BYTES) {
-                throw new IOException("expected at most " + MAXIMUM_BYTES + " bytes, found " + Files.size(file));
-            }
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String text = SesmanFile.read(file);
             latest = limit(text, hasDisplayRange);
-            log = Optional.ofNullable(section(text, "Logging").get("logfile"))
+            log = Optional.ofNullable(SesmanFile.section(text, "Logging").get("logfile"))
                     .filter(name -> PLAIN_NAME.matcher(name).matches())
                     .map(LOGS::resolve)
                     .orElse(log);
@@ -101,7 +91,7 @@ final class SesmanLimits {
      * @param hasDisplayRange whether the session manager has a last display also where the file names none
      */
     static int limit(String text, boolean hasDisplayRange) {
-        Map<String, String> settings = section(text, "Sessions");
+        Map<String, String> settings = SesmanFile.section(text, "Sessions");
         int limit = number(settings, "maxsessions", 0);
         if (hasDisplayRange || settings.containsKey("maxdisplaynumber")) {
             int displays = number(settings, "maxdisplaynumber", LAST_DISPLAY)
@@ -118,22 +108,5 @@ final class SesmanLimits {
         }
         Matcher number = NUMBER.matcher(settings.get(key));
         return number.matches() ? Integer.parseInt(number.group(1)) : 0;
-    }
-
-    /** Returns the settings of a section, by key in lower case. The last one of a key counts, as for xrdp. */
-    private static Map<String, String> section(String text, String name) {
-        Map<String, String> settings = new TreeMap<>();
-        boolean isWithin = false;
-        for (String line : text.lines().map(String::strip).toList()) {
-            Matcher section = SECTION.matcher(line);
-            int equals = line.indexOf('=');
-            if (section.matches()) {
-                isWithin = section.group(1).equalsIgnoreCase(name);
-            } else if (isWithin && equals > 0 && !line.startsWith(";") && !line.startsWith("#")) {
-                String key = line.substring(0, equals).strip().toLowerCase(Locale.ROOT);
-                settings.put(key, line.substring(equals + 1).strip());
-            }
-        }
-        return settings;
     }
 }
