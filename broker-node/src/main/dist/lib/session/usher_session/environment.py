@@ -1,0 +1,149 @@
+"""The environment of applications: the login profile with a session bus, or the desktop's."""
+
+import logging
+import os
+import select
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Optional
+
+from . import FOLDER
+from .processes import COMMAND_TIMEOUT, Environment, output_of
+
+PROFILE_TIMEOUT = 15.0
+
+# Every process that the helper starts has this variable, which tells whose window a window is.
+MARKER = "USHER_LAUNCH"
+# The value that show-message sets.
+MESSAGE_MARK = "message"
+# Processes of the user's earlier sessions may still be running.
+_SESSION_MARK = os.urandom(8).hex() + ":"
+
+_BUS = "DBUS_SESSION_BUS_ADDRESS"
+_DESKTOP_VARIABLES = ("SESSION_MANAGER", "XDG_CURRENT_DESKTOP", "SSH_AUTH_SOCK", _BUS)
+# A session manager or systemd sets these for one process only.
+_PRIVATE_PREFIXES = (
+    "DESKTOP_AUTOSTART_ID", "DESKTOP_STARTUP_ID", "GIO_LAUNCHED_", "INVOCATION_ID", "JOURNAL_STREAM", "LISTEN_",
+    "MANAGERPID", "NOTIFY_SOCKET", "SYSTEMD_EXEC_PID", "WATCHDOG_")
+
+
+def mark(resource: str) -> dict[str, str]:
+    """The variable for the processes of an application, or of the desktop if the resource is empty."""
+    return {MARKER: _SESSION_MARK + resource}
+
+
+def marked_resource(variables: dict[str, str]) -> Optional[str]:
+    value = variables.get(MARKER, "")
+    return (value.removeprefix(_SESSION_MARK) or None) if value.startswith(_SESSION_MARK) else None
+
+
+def variables_of(pid: int) -> dict[str, str]:
+    """The variables that a process was started with; none if it has ended or is another user's."""
+    try:
+        return _parse(Path(f"/proc/{pid}/environ").read_bytes())
+    except OSError:
+        return {}
+
+
+def _parse(entries: bytes) -> dict[str, str]:
+    pairs = (entry.partition("=") for entry in os.fsdecode(entries).split("\0"))
+    return {name: value for name, separator, value in pairs if name and separator}
+
+
+class Environments:
+    def __init__(self) -> None:
+        # Not os.environ, to which Python adds LC_CTYPE in the C locale.
+        self._original = Environment(variables_of(os.getpid()) or dict(os.environ))
+        self._login: Optional[Environment] = None
+        self._bus: Optional[subprocess.Popen[bytes]] = None
+        self._bus_variables: dict[str, str] = {}
+
+    def for_desktop(self) -> Environment:
+        """Without the profile, which the desktop's script loads itself, but on the bus of running applications."""
+        return self._original.plus(self._bus_variables).plus(mark(""))
+
+    def login(self) -> Environment:
+        """Loads the profile on first use, so that a session that starts as a desktop does not run it twice."""
+        if self._login is None:
+            profile = _load_profile(self._original)
+            self._bus_variables = self._find_bus(profile)
+            self._login = profile.plus(self._bus_variables)
+        return self._login
+
+    def on_desktop(self) -> Environment:
+        """The environment of the desktop's oldest process among those that know the most about the session."""
+        best: tuple[int, int] = (0, 0)
+        found: Optional[Environment] = None
+        for pid in (int(name) for name in os.listdir("/proc") if name.isdigit()):
+            variables = variables_of(pid)
+            if variables.get(MARKER) != _SESSION_MARK:
+                continue
+            try:
+                start_time, umask = _start_time_and_umask(pid)
+            except (OSError, IndexError):  # It has just ended.
+                continue
+            rank = (sum(name in variables for name in _DESKTOP_VARIABLES), -start_time)
+            if rank > best:
+                shared = {name: value for name, value in variables.items() if not name.startswith(_PRIVATE_PREFIXES)}
+                best, found = rank, Environment(shared, umask)
+        return found or self.login()
+
+    def close(self) -> None:
+        if self._bus is not None:
+            self._bus.terminate()
+
+    def _find_bus(self, profile: Environment) -> dict[str, str]:
+        address = profile.variables.get(_BUS)
+        user_bus = os.path.join(profile.variables.get("XDG_RUNTIME_DIR") or f"/run/user/{os.getuid()}", "bus")
+        if not address and os.path.exists(user_bus):
+            address = "unix:path=" + user_bus
+        if not address:
+            return self._start_private_bus(profile)
+        # Some applications are started by the bus, which does not know this display yet.
+        update = ["dbus-update-activation-environment", "--systemd", "DISPLAY", "XAUTHORITY"]
+        if output_of(update, {**profile.variables, _BUS: address}) is None:
+            logging.warning("could not pass the display to the session bus")
+        return {_BUS: address}
+
+    def _start_private_bus(self, profile: Environment) -> dict[str, str]:
+        if shutil.which("dbus-daemon") is None:
+            logging.warning("applications have no session bus: dbus-daemon is not installed")
+            return {}
+        reader, writer = os.pipe()
+        self._bus = subprocess.Popen(
+            ["dbus-daemon", "--session", "--nofork", f"--print-address={writer}"], pass_fds=[writer],
+            env=profile.variables, umask=profile.umask, stdin=subprocess.DEVNULL)
+        os.close(writer)
+        with open(reader, "rb") as pipe:
+            readable, _, _ = select.select([pipe], [], [], COMMAND_TIMEOUT)
+            address = os.fsdecode(pipe.readline()).strip() if readable else ""
+        if not address:
+            logging.warning("applications have no session bus: dbus-daemon did not start")
+            return {}
+        return {_BUS: address}
+
+
+def _load_profile(original: Environment) -> Environment:
+    # Not a pipe: a program that the profile leaves running would keep it open.
+    with open(os.memfd_create("profile"), "w+b") as output:
+        try:
+            subprocess.run(
+                ["/bin/sh", str(FOLDER / "print-profile")], env=original.variables, stdin=subprocess.DEVNULL,
+                stdout=output, timeout=PROFILE_TIMEOUT)
+        except subprocess.TimeoutExpired:
+            logging.warning("the login profile did not finish within %d seconds", PROFILE_TIMEOUT)
+        output.seek(0)
+        umask, _, entries = output.read().partition(b"\0")
+    variables = _parse(entries)
+    if not variables or not umask.isdigit():
+        logging.warning("applications start without the login profile, which could not be loaded")
+        return original
+    # Some profiles set DISPLAY=:0, where the helper would never see the windows.
+    return Environment({**variables, "DISPLAY": os.environ["DISPLAY"]}, int(umask, 8))
+
+
+def _start_time_and_umask(pid: int) -> tuple[int, int]:
+    start_time = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()[19]
+    umask = Path(f"/proc/{pid}/status").read_bytes().partition(b"\nUmask:")[2].split()[0]
+    return int(start_time), int(umask, 8)
