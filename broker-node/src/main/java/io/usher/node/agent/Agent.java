@@ -2,12 +2,10 @@ package io.usher.node.agent;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostIncarnation;
-import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.agent.lease.HostLease;
 import io.usher.node.agent.load.LoadSource;
-import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.ticket.HostKey;
@@ -66,16 +64,16 @@ public final class Agent implements AutoCloseable {
      * @param load measures the load of the host
      * @param clock measures the lease
      * @param connections to brokers
-     * @param logons answers the questions of portals; empty for a host that answers none
+     * @param questions answers the questions of brokers
      */
     public record Parts(
             SessionSource sessions,
             LoadSource load,
             BootClock clock,
             BrokerConnections connections,
-            Optional<LogonAnswers> logons) {
+            AgentQuestions questions) {
         public Parts(SessionSource sessions, LoadSource load, BootClock clock, BrokerConnections connections) {
-            this(sessions, load, clock, connections, Optional.empty());
+            this(sessions, load, clock, connections, AgentQuestions.NONE);
         }
     }
 
@@ -252,17 +250,12 @@ public final class Agent implements AutoCloseable {
             case BROKERS -> brokers.learn(message.getBrokers());
             case USER_NAMES -> presence.name(SiteNames.of(message.getUserNames()));
             case REGISTER_AGAIN -> registerAgain(message.getRegisterAgain());
-            case QUESTION -> link.ifPresent(asking -> answer(message.getQuestion(), asking));
+            case QUESTION ->
+                link.ifPresent(to -> to.answerWith(parts.questions().answer(message.getQuestion(), presence)));
             case MESSAGE_NOT_SET ->
                 LOG.warn("a broker sent a message that this agent does not know; upgrade the agent");
         }
         step();
-    }
-
-    private void answer(ConnectResponse.Question question, BrokerLink asking) {
-        Optional<UserName> owner =
-                presence.desktopOwner(question.getPrepareLogon().getSession());
-        parts.logons().ifPresent(logons -> asking.answerWith(logons.answer(question, presence.names(), owner)));
     }
 
     private void registered(ConnectResponse.Registered registered) {

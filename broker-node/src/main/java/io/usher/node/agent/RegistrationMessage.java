@@ -1,6 +1,5 @@
 package io.usher.node.agent;
 
-import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.ticket.HostKey;
 import io.usher.proto.v1.ConnectRequest;
@@ -29,10 +28,7 @@ final class RegistrationMessage {
                         .setEndpoint(host.endpoint())
                         .setWeight(host.weight())
                         .setMaxSessions(host.maxSessions())
-                        .setPreparesLogons(parts.logons().isPresent())
-                        .setChecksPasswords(parts.logons()
-                                .filter(LogonAnswers::checksPasswords)
-                                .isPresent())
+                        .mergeFrom(parts.questions().capabilities())
                         .build(),
                 parts.sessions());
     }

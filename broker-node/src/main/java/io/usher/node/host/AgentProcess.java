@@ -3,9 +3,11 @@ package io.usher.node.host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.node.agent.Agent;
+import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentStatus;
 import io.usher.node.agent.AgentThreads;
+import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.KernelLoadSource;
@@ -92,8 +94,8 @@ public final class AgentProcess implements AutoCloseable {
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
-            Agent.Parts parts = new Agent.Parts(
-                    sessions(config, clock), load, clock, connections, Optional.of(logons(config, clock)));
+            Agent.Parts parts =
+                    new Agent.Parts(sessions(config, clock), load, clock, connections, questions(config, clock));
             Agent agent = new Agent(settings(config), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
@@ -162,6 +164,14 @@ public final class AgentProcess implements AutoCloseable {
                 config.tls()
                         .filter(ClientTls::isRenewed)
                         .map(tls -> tls.authorities().resolveSibling(BROKERS)));
+    }
+
+    private static AgentQuestions questions(AgentConfig config, BootClock clock) {
+        // An administrator's commands may describe the sessions of another machine.
+        boolean isSessionHost = !(config.source() instanceof AgentConfig.Source.Command);
+        return new AgentQuestions(
+                Optional.of(logons(config, clock)),
+                isSessionHost ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty());
     }
 
     private static LogonAnswers logons(AgentConfig config, BootClock clock) {

@@ -2,6 +2,7 @@ package io.usher.node.host;
 
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.Agent;
+import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.Entry;
@@ -88,7 +89,7 @@ final class ProxiedHost implements AutoCloseable {
                         new UnknownLoadSource(),
                         surroundings.clock(),
                         surroundings.connections(),
-                        Optional.of(logons)),
+                        new AgentQuestions(Optional.of(logons), Optional.empty())),
                 surroundings.threads());
         this.router = new HostRouter(resolved(listed), new Entrance(), PATIENCE);
     }

@@ -15,6 +15,7 @@ import io.grpc.Status;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.node.agent.Agent;
+import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.lease.BootClock;
@@ -292,7 +293,12 @@ class LogonServiceTest {
                         new AgentSettings.ProposedHost(new HostId(host), new PoolId(pool), "127.0.0.1:3389", 0, 0),
                         List.of(site.at("b1").api().toString()),
                         AgentSettings.Timing.USUAL),
-                new Agent.Parts(new SimulatedSessionSource(), new UnknownLoadSource(), clock, connections, logons),
+                new Agent.Parts(
+                        new SimulatedSessionSource(),
+                        new UnknownLoadSource(),
+                        clock,
+                        connections,
+                        new AgentQuestions(logons, Optional.empty())),
                 threads);
         agents.put(host, agent);
         agent.start();

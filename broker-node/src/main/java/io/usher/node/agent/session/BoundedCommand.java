@@ -111,7 +111,8 @@ public final class BoundedCommand {
         }
     }
 
-    private byte[] print(List<String> command) throws SessionSourceException {
+    /** The same as {@link #run(List)} for a program whose output is not text. */
+    public byte[] print(List<String> command) throws SessionSourceException {
         try (Printed output = Printed.open()) {
             run(new ProcessBuilder(command).redirectOutput(output.redirect()), List.of(output));
             byte[] bytes = output.bytes(maximumOutputBytes);
