@@ -43,6 +43,11 @@ def has_window_manager() -> bool:
     return output_of(["wmctrl", "-m"]) is not None
 
 
+def active_window() -> Optional[int]:
+    window = re.search(r"0x[1-9a-f][0-9a-f]*", output_of(["xprop", "-root", "_NET_ACTIVE_WINDOW"]) or "")
+    return int(window[0], 16) if window else None
+
+
 def activate(window: int) -> None:
     if output_of(["wmctrl", "-i", "-a", hex(window)]) is None:
         logging.info("could not raise window %#x", window)

@@ -10,7 +10,7 @@ from typing import NoReturn, Optional
 
 from .agent import Agent
 from .applications import Applications, Phase
-from .display import WindowWatcher, activate, display_number
+from .display import WindowWatcher, activate, active_window, display_number
 from .environment import mark
 from .events import Callback, Events
 from .messages import Messages
@@ -110,7 +110,11 @@ class Session:
 
     def _start_desktop(self) -> None:
         self._has_started = True
+        # The next window manager stacks the windows in an order of its own.
+        in_front = active_window() if self._workspace.is_ready() else None
         self._workspace.start_desktop(self._desktop_exited)
+        if in_front is not None:
+            self._deferred.insert(0, partial(activate, in_front))
 
     def _desktop_exited(self, exit_code: int, error: str, was_ready: bool) -> None:
         if was_ready or (exit_code == 0 and not self._applications.is_busy()):

@@ -76,6 +76,18 @@ class PackageIT {
     }
 
     @Test
+    void bringsTheSessionHelperForEveryUser() throws Exception {
+        Path session = tree.resolve("usr/lib/usher/lib/session");
+
+        assertThat(run("find", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
+                        .lines())
+                .containsExactlyInAnyOrder("usher-session", "show-message");
+        assertThat(run("find", session.toString(), "-perm", "644", "-printf", "%P\\n")
+                        .lines())
+                .contains("__main__.py", "usher_session/session.py", "tint2rc", "themes/Usher/openbox-3/themerc");
+    }
+
+    @Test
     void bringsTheNativeCodeOfItsOwnMachineAlone() throws Exception {
         Path lib = tree.resolve("usr/lib/usher/lib");
         boolean isArm = System.getProperty("os.arch").equals("aarch64");
