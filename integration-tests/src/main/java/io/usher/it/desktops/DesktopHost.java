@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A session host of the lab: xrdp, its users, and the programs that are started on it. */
 public final class DesktopHost implements AutoCloseable {
@@ -106,7 +107,8 @@ public final class DesktopHost implements AutoCloseable {
 
     /** Whether a window with a message is open on the user's desktop. */
     boolean showsMessageTo(LabUser user) {
-        return processOf(user, "xmessage").isPresent();
+        return Stream.of("gxmessage", "zenity", "xmessage")
+                .anyMatch(program -> processOf(user, program).isPresent());
     }
 
     /** Logs a user off as the menu of the desktop does: by ending the window manager. */

@@ -2,52 +2,84 @@ package io.usher.node.agent.session;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows messages in windows on displays of X servers, drawn by {@code xmessage} as the user who owns the display. A
- * window stays until the user closes it, for an hour at most. Safe for use by several threads.
+ * Shows messages in windows on X displays, by running the installation's {@code show-message} as the user who owns the
+ * display. A window stays until the user closes it, for an hour at most. Safe for use by several threads.
  */
 final class DesktopMessages {
-    private static final int LONGEST_SECONDS = 3600;
+    private static final Duration MAX_TIME_OPEN = Duration.ofHours(1);
     /** A window that still exists after this time is shown: failures come at once. */
-    private static final long PROOF_MILLIS = 700;
+    private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The X server of a user accepts only clients that know the cookie in this file of the user. */
-    private static final String OWN_AUTHORITY =
-            "XAUTHORITY=$(getent passwd \"$(id -un)\" | cut -d: -f6)/.Xauthority; export XAUTHORITY;";
+    /**
+     * The X server of a user accepts only clients that know the cookie in the user's .Xauthority. The title is the
+     * first line of the input, because Java would encode an argument as the agent's locale says.
+     */
+    private static final String SCRIPT = """
+            export XAUTHORITY="$(getent passwd "$(id -un)" | cut -d: -f6)/.Xauthority"
+            IFS= read -r title
+            exec timeout "$1" "$2" "$title"
+            """;
 
     private static final int MAXIMUM_ERROR_BYTES = 2048;
+
+    private final String runuser;
+    private final Path program;
+    private final Duration failureTimeout;
+
+    DesktopMessages() {
+        this("runuser", installedProgram(), FAILURE_TIMEOUT);
+    }
+
+    DesktopMessages(String runuser, Path program, Duration failureTimeout) {
+        this.runuser = runuser;
+        this.program = program;
+        this.failureTimeout = failureTimeout;
+    }
+
+    /** The agent's jar is in the installation's folder {@code lib}. */
+    private static Path installedProgram() {
+        try {
+            return Path.of(DesktopMessages.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .resolveSibling("session/show-message");
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the class path consists of files", e);
+        }
+    }
 
     /**
      * Shows a message.
      *
-     * @throws SessionSourceException if there is no such program, or it cannot draw on the display
+     * @throws SessionSourceException if the host has no program that can show this text, or the display refuses it
      */
     void show(String user, int display, UserMessage message) throws SessionSourceException {
-        List<String> command = new ArrayList<>(List.of("runuser", "-u", user, "--", "env", "DISPLAY=:" + display));
-        command.addAll(List.of("sh", "-c", OWN_AUTHORITY + " exec xmessage \"$@\"", "xmessage"));
-        command.addAll(List.of("-center", "-timeout", Integer.toString(LONGEST_SECONDS)));
-        if (!message.title().isEmpty()) {
-            command.addAll(List.of("-title", message.title()));
-        }
-        command.addAll(List.of("-file", "-"));
+        List<String> command = new ArrayList<>(List.of(runuser, "-u", user, "--", "env", "DISPLAY=:" + display));
+        command.addAll(List.of("sh", "-c", SCRIPT, "sh", Long.toString(MAX_TIME_OPEN.toSeconds()), program.toString()));
         try {
             Process window = new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            try (OutputStream text = window.getOutputStream()) {
-                text.write(message.text().getBytes(StandardCharsets.UTF_8));
+            try (OutputStream input = window.getOutputStream()) {
+                input.write((message.title() + "\n" + message.text()).getBytes(StandardCharsets.UTF_8));
             }
-            if (window.waitFor(PROOF_MILLIS, TimeUnit.MILLISECONDS) && window.exitValue() != 0) {
+            if (window.waitFor(failureTimeout.toMillis(), TimeUnit.MILLISECONDS) && window.exitValue() != 0) {
                 throw failed(window);
             }
         } catch (IOException e) {
             throw new SessionSourceException(
-                    SessionSourceException.Kind.UNAVAILABLE, "expected to start xmessage: " + e.getMessage(), e);
+                    SessionSourceException.Kind.UNAVAILABLE, "could not run " + program + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SessionSourceException(
@@ -59,6 +91,6 @@ final class DesktopMessages {
         String said = new String(window.getErrorStream().readNBytes(MAXIMUM_ERROR_BYTES), StandardCharsets.UTF_8);
         return new SessionSourceException(
                 SessionSourceException.Kind.FAILED,
-                "expected xmessage to show a window, found status " + window.exitValue() + ": " + said.strip());
+                "could not show the message (exit code " + window.exitValue() + "): " + said.strip());
     }
 }
