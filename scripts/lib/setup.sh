@@ -50,12 +50,12 @@ package_of() {
     rpmbuild) echo rpm ;;
     ip | ss) echo iproute2 ;;
     node) echo nodejs ;;
-    ps) echo procps ;;
+    ps | pgrep) echo procps ;;
     unshare | nsenter) echo util-linux ;;
     Xvfb) echo xvfb ;;
     xfreerdp) newest_choice freerdp2-x11 freerdp3-x11 ;;
     xsetroot) echo x11-xserver-utils ;;
-    xmessage) echo x11-utils ;;
+    xmessage | xprop) echo x11-utils ;;
     import) echo imagemagick ;;
     *) echo "$1" ;;
   esac
