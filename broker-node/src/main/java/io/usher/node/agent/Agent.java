@@ -41,6 +41,7 @@ public final class Agent implements AutoCloseable {
     private final HostLease lease;
     private final TicketVerifier verifier;
     private final Presence presence;
+    private final SessionHelpers helpers;
     private final Redemptions redemptions;
     private final Inventories inventories;
     private final Pings pings;
@@ -83,29 +84,33 @@ public final class Agent implements AutoCloseable {
         this.parts = parts;
         this.threads = threads;
         HostKey key = HostKey.generate();
-        this.registration = RegistrationMessage.of(settings.host(), key, parts);
         this.loop = new AgentLoop(threads, this::failed);
         this.lease = new HostLease(parts.clock());
         this.verifier = new TicketVerifier(settings.host().id(), key);
         this.presence = Presence.of(settings);
         RefusedSessions refusedSessions = new RefusedSessions();
-        this.redemptions = new Redemptions(
-                verifier,
-                lease,
+        this.helpers = new SessionHelpers(
+                settings.xrdp(),
+                parts,
+                loop,
                 presence,
-                refusedSessions,
-                new Redemptions.Wiring(
-                        loop::later,
-                        settings.timing().redemption(),
-                        () -> ++epoch,
-                        this::sendWhenRegistered,
-                        this::step));
+                new SessionHelpers.Wiring(this::isAnyUnreported, this::look, this::step));
+        this.registration = RegistrationMessage.of(settings.host(), key, parts, helpers);
+        Redemptions.Wiring arrivals = new Redemptions.Wiring(
+                loop::later,
+                settings.timing().redemption(),
+                () -> ++epoch,
+                this::sendWhenRegistered,
+                helpers::admitted,
+                this::step);
+        this.redemptions = new Redemptions(verifier, lease, presence, refusedSessions, arrivals);
         this.inventories = new Inventories(
                 presence,
                 redemptions,
                 new Orders(parts.sessions(), threads.sources(), presence, refusedSessions, parts.clock()),
                 new Inventories.Wiring(
                         settings.timing().inventory(),
+                        helpers::inventory,
                         () -> ++epoch,
                         this::sendWhenRegistered,
                         done -> loop.execute(() -> ordersCarriedOut(done))));
@@ -118,6 +123,7 @@ public final class Agent implements AutoCloseable {
 
     /** Starts to observe the host, and connects once its sessions have been seen. */
     public void start() {
+        helpers.start();
         observation.start();
         stepLater();
     }
@@ -178,6 +184,7 @@ public final class Agent implements AutoCloseable {
     public void close() {
         loop.execute(() -> {
             loop.end();
+            helpers.close();
             isRegistered = false;
             lease.end();
             link.ifPresent(open -> open.cancel("the agent stops"));
@@ -207,19 +214,7 @@ public final class Agent implements AutoCloseable {
             return; // The next attempt is already scheduled.
         }
         Duration wait = next.apply(backoff);
-        BrokerLink.refusal(cause)
-                .ifPresentOrElse(
-                        why -> LOG.warn(
-                                "host={} was refused by broker={}, next attempt in {} ms: {}",
-                                settings.host().id(),
-                                broker,
-                                wait.toMillis(),
-                                why),
-                        () -> LOG.info(
-                                "broker={} is gone, next attempt in {} ms: {}",
-                                broker,
-                                wait.toMillis(),
-                                cause.toString()));
+        BrokerLink.logLoss(settings.host().id(), broker, cause, wait);
         isRegistered = false;
         link = Optional.empty();
         loop.later(this::connect, wait);
@@ -350,6 +345,10 @@ public final class Agent implements AutoCloseable {
         }
     }
 
+    private boolean isAnyUnreported() {
+        return redemptions.isAnyUnreported();
+    }
+
     private void sendWhenRegistered(ConnectRequest message) {
         if (isRegistered) {
             link.ifPresent(open -> open.send(message));
@@ -363,6 +362,7 @@ public final class Agent implements AutoCloseable {
 
     private void seen(List<ObservedSession> sessions) {
         presence.observe(sessions, parts.clock().sinceBoot());
+        helpers.observed();
         redemptions.seen(parts.sessions().unserved(), parts.clock().sinceBoot());
         if (!hasBegun) {
             hasBegun = true;

@@ -17,9 +17,15 @@ import java.util.Optional;
  * @param endOutsideLease whether all sessions end when the host's lease has run out. Only then has a user at most one
  *     running session while a host is isolated. It has no effect while the agent is not running
  * @param brokerMemory file for the brokers that are announced; empty for none
+ * @param xrdp present if xrdp runs the sessions of the host
  */
 public record AgentSettings(
-        ProposedHost host, List<String> brokers, Timing timing, boolean endOutsideLease, Optional<Path> brokerMemory) {
+        ProposedHost host,
+        List<String> brokers,
+        Timing timing,
+        boolean endOutsideLease,
+        Optional<Path> brokerMemory,
+        Optional<XrdpHost> xrdp) {
     public AgentSettings {
         brokers = List.copyOf(brokers);
         if (brokers.isEmpty()) {
@@ -29,7 +35,7 @@ public record AgentSettings(
 
     /** Settings of an agent that lets the users of an isolated host continue to work. */
     public AgentSettings(ProposedHost host, List<String> brokers, Timing timing) {
-        this(host, brokers, timing, false, Optional.empty());
+        this(host, brokers, timing, false, Optional.empty(), Optional.empty());
     }
 
     /**

@@ -5,20 +5,26 @@ import io.grpc.ManagedChannel;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.usher.core.model.host.HostId;
 import io.usher.node.ticket.BrokerKey;
 import io.usher.proto.v1.AgentServiceGrpc;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One stream to one broker. Used by the loop alone; messages of the broker are passed to the loop in order. */
 final class BrokerLink {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerLink.class);
+
     private final String broker;
     private final Executor loop;
     private final Consumer<ConnectResponse> heard;
@@ -51,6 +57,21 @@ final class BrokerLink {
     void answerWith(CompletionStage<ConnectRequest.Answer> answer) {
         var unused = answer.thenAcceptAsync(
                 ready -> send(ConnectRequest.newBuilder().setAnswer(ready).build()), loop);
+    }
+
+    /** Logs why the stream to a broker has ended, and when the agent tries again. */
+    static void logLoss(HostId host, String broker, Throwable cause, Duration wait) {
+        long millis = wait.toMillis();
+        refusal(cause)
+                .ifPresentOrElse(
+                        why -> LOG.warn(
+                                "host={} was refused by broker={}, next attempt in {} ms: {}",
+                                host,
+                                broker,
+                                millis,
+                                why),
+                        () -> LOG.info(
+                                "broker={} is gone, next attempt in {} ms: {}", broker, millis, cause.toString()));
     }
 
     /** Whether the broker itself sent the error. Its errors have details; those of a connection have none. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Decides when to send the brokers an inventory of the sessions on the host: after a registration, when something
@@ -60,12 +61,14 @@ final class Inventories {
      * Connects the inventories with the rest of the agent.
      *
      * @param interval longest time between two
+     * @param entries lists the sessions
      * @param nextEpoch numbers the agent's messages
      * @param send sends to the broker, if there is one
      * @param carriedOut is told, off the loop, whether all orders of an answer were carried out
      */
     record Wiring(
             Duration interval,
+            Supplier<List<ConnectRequest.InventoryEntry>> entries,
             LongSupplier nextEpoch,
             Consumer<ConnectRequest> send,
             Consumer<OrdersDone> carriedOut) {}
@@ -114,7 +117,7 @@ final class Inventories {
         if (mustWait || !presence.isKnown() || presence.isAnyUnnamed()) {
             return;
         }
-        List<ConnectRequest.InventoryEntry> entries = presence.entries();
+        List<ConnectRequest.InventoryEntry> entries = wiring.entries().get();
         boolean isOld = toldAt.map(at -> now.minus(at).compareTo(wiring.interval()) >= 0)
                 .orElse(true);
         boolean asksAgain = askAgainAt.filter(at -> now.compareTo(at) >= 0).isPresent();

@@ -5,6 +5,7 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
+import io.usher.node.agent.session.XDisplay;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.proto.v1.ConnectRequest;
 import java.time.Duration;
@@ -177,6 +178,15 @@ final class Presence {
                         .filter(user -> user.getValue().compareTo(arrival.at()) >= 0)
                         .anyMatch(user ->
                                 names.user(NameForm.lowerCase(user.getKey())).equals(names.user(arrival.user())));
+    }
+
+    /** Returns the X servers of the sessions that have one, by key. */
+    Map<String, XDisplay> displays() {
+        Map<String, XDisplay> displays = new TreeMap<>();
+        for (ObservedSession session : observed.orElse(List.of())) {
+            session.display().ifPresent(display -> displays.put(session.key(), display));
+        }
+        return displays;
     }
 
     /** Whether a key is that of an arrival, which the source does not know. */

@@ -63,6 +63,7 @@ final class Redemptions {
      * @param limit how long a user waits for a broker's answer
      * @param nextEpoch numbers the agent's messages
      * @param send sends to the broker, if there is one
+     * @param admitted is given the brokers' answer to the ticket of a user who may enter
      * @param changed is called when the inventory may have changed
      */
     record Wiring(
@@ -70,6 +71,7 @@ final class Redemptions {
             Duration limit,
             LongSupplier nextEpoch,
             Consumer<ConnectRequest> send,
+            BiConsumer<Ticket, ConnectResponse.RedeemResult> admitted,
             Runnable changed) {}
 
     Redemptions(
@@ -184,6 +186,7 @@ final class Redemptions {
             if (!redemption.hasComeToNothing()) {
                 departures.returned(redemption.ticket().session());
                 presence.arrived(redemption.ticket().session(), result.getUser(), now);
+                wiring.admitted().accept(redemption.ticket(), result);
             }
             grant(redemption, Optional.of(result.getUser()));
         } else if (redemption.isLetIn()) {

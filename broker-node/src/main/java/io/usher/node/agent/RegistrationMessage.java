@@ -6,20 +6,23 @@ import io.usher.proto.v1.ConnectRequest;
 
 /**
  * The message with which an agent registers its host. During the life of an agent, only the limit of the session host
- * changes in it. Used by the loop alone.
+ * and the state of the session helper change in it. Used by the loop alone.
  */
 final class RegistrationMessage {
-    private final ConnectRequest.Register unlimited;
+    private final ConnectRequest.Register constant;
     private final SessionSource sessions;
-    private int toldLimit;
+    private final SessionHelpers helpers;
+    private ConnectRequest.Register sent = ConnectRequest.Register.getDefaultInstance();
 
-    private RegistrationMessage(ConnectRequest.Register unlimited, SessionSource sessions) {
-        this.unlimited = unlimited;
+    private RegistrationMessage(ConnectRequest.Register constant, SessionSource sessions, SessionHelpers helpers) {
+        this.constant = constant;
         this.sessions = sessions;
+        this.helpers = helpers;
     }
 
     /** Creates the message of an agent that starts: its key distinguishes it from every other agent of the host. */
-    static RegistrationMessage of(AgentSettings.ProposedHost host, HostKey key, Agent.Parts parts) {
+    static RegistrationMessage of(
+            AgentSettings.ProposedHost host, HostKey key, Agent.Parts parts, SessionHelpers helpers) {
         return new RegistrationMessage(
                 ConnectRequest.Register.newBuilder()
                         .setHostId(host.id().value())
@@ -30,19 +33,24 @@ final class RegistrationMessage {
                         .setMaxSessions(host.maxSessions())
                         .mergeFrom(parts.questions().capabilities())
                         .build(),
-                parts.sessions());
+                parts.sessions(),
+                helpers);
     }
 
     /** Returns the message to send now. */
     ConnectRequest message() {
-        toldLimit = sessions.sessionLimit();
-        return ConnectRequest.newBuilder()
-                .setRegister(unlimited.toBuilder().setSessionLimit(toldLimit))
-                .build();
+        sent = current();
+        return ConnectRequest.newBuilder().setRegister(sent).build();
     }
 
-    /** Whether the limit of the session host differs from the one that the brokers know. */
+    /** Whether the host has changed since the brokers got the message. */
     boolean isOutdated() {
-        return sessions.sessionLimit() != toldLimit;
+        return !current().equals(sent);
+    }
+
+    private ConnectRequest.Register current() {
+        return helpers.describe(constant.toBuilder())
+                .setSessionLimit(sessions.sessionLimit())
+                .build();
     }
 }

@@ -7,7 +7,9 @@ import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentStatus;
 import io.usher.node.agent.AgentThreads;
+import io.usher.node.agent.XrdpHost;
 import io.usher.node.agent.catalog.ApplicationAnswers;
+import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.lease.BootClock;
 import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.KernelLoadSource;
@@ -163,7 +165,11 @@ public final class AgentProcess implements AutoCloseable {
                 config.endOutsideLease(),
                 config.tls()
                         .filter(ClientTls::isRenewed)
-                        .map(tls -> tls.authorities().resolveSibling(BROKERS)));
+                        .map(tls -> tls.authorities().resolveSibling(BROKERS)),
+                config.source() instanceof AgentConfig.Source.Xrdp
+                        ? Optional.of(new XrdpHost(
+                                HelperSetup.ofThisMachine(), config.door().isPresent()))
+                        : Optional.empty());
     }
 
     private static AgentQuestions questions(AgentConfig config, BootClock clock) {

@@ -18,6 +18,7 @@ import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.SimulatedSessionSource;
 import io.usher.node.agent.session.UserMessage;
+import io.usher.node.agent.session.XDisplay;
 import io.usher.node.ticket.BrokerKey;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.ticket.Ticket;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,6 +52,10 @@ final class AgentFixture implements AutoCloseable {
             Duration.ofMillis(20), Duration.ofMillis(200), Duration.ofMinutes(1), Duration.ofSeconds(30));
 
     final SimulatedSessionSource sessions = new SimulatedSessionSource();
+    /** The X servers of sessions, by key. */
+    final Map<String, XDisplay> displays = new ConcurrentHashMap<>();
+    /** Keys of the sessions with an X server that were to end by force. */
+    final List<String> resets = new CopyOnWriteArrayList<>();
     /** Whether the session source fails to show sessions. */
     final AtomicBoolean looksFail = new AtomicBoolean();
     /** How many sessions the session host takes. */
@@ -73,6 +79,7 @@ final class AgentFixture implements AutoCloseable {
     private final AgentThreads threads = AgentThreads.start();
     private final BrokerConnections connections = new BrokerConnections(FakeBroker::channelTo);
     private AgentSettings.Timing timing = TIMING;
+    private Optional<XrdpHost> xrdp = Optional.empty();
     private Agent agent = agent(false, broker, other);
 
     AgentFixture() {
@@ -108,6 +115,12 @@ final class AgentFixture implements AutoCloseable {
     void startAnewWithPatience(Duration redemption, Consumer<FakeBroker> setUp) {
         timing = new AgentSettings.Timing(TIMING.observe(), redemption, TIMING.arrival(), TIMING.inventory());
         startAnew(false, setUp);
+    }
+
+    /** Starts other brokers, and another agent on an xrdp host. */
+    void startAnewOn(XrdpHost host) {
+        xrdp = Optional.of(host);
+        startAnew(false, unchanged -> {});
     }
 
     private void startBrokersAnew(Consumer<FakeBroker> setUp) {
@@ -226,6 +239,11 @@ final class AgentFixture implements AutoCloseable {
         asleep = time;
     }
 
+    /** Returns the time since boot, as the agent measures it. */
+    Duration now() {
+        return stoppedAt.orElseGet(() -> Duration.ofNanos(System.nanoTime())).plus(asleep);
+    }
+
     /** Has time pass only where the test says so, however busy the machine is. */
     void stopClock() {
         stoppedAt = Optional.of(Duration.ofNanos(System.nanoTime()));
@@ -300,14 +318,9 @@ final class AgentFixture implements AutoCloseable {
                         Stream.of(known).map(FakeBroker::name).toList(),
                         timing,
                         endOutsideLease,
-                        Optional.empty()),
-                new Agent.Parts(
-                        new FailingAtWill(),
-                        () -> new LoadSample(250, 1, 2, 1),
-                        () -> stoppedAt
-                                .orElseGet(() -> Duration.ofNanos(System.nanoTime()))
-                                .plus(asleep),
-                        connections),
+                        Optional.empty(),
+                        xrdp),
+                new Agent.Parts(new FailingAtWill(), () -> new LoadSample(250, 1, 2, 1), this::now, connections),
                 threads);
     }
 
@@ -327,7 +340,16 @@ final class AgentFixture implements AutoCloseable {
             if (looksFail.get()) {
                 throw new SessionSourceException(SessionSourceException.Kind.UNAVAILABLE, "planned");
             }
-            return sessions.observe();
+            return sessions.observe().stream()
+                    .map(session -> new ObservedSession(
+                            session.key(),
+                            session.user(),
+                            session.state(),
+                            session.clientAddress(),
+                            session.started(),
+                            session.unused(),
+                            Optional.ofNullable(displays.get(session.key()))))
+                    .toList();
         }
 
         @Override
@@ -357,6 +379,14 @@ final class AgentFixture implements AutoCloseable {
                 throw new SessionSourceException(SessionSourceException.Kind.FAILED, "planned");
             }
             sessions.end(key);
+        }
+
+        @Override
+        public void reset(String key) throws SessionSourceException {
+            if (!displays.containsKey(key)) {
+                SessionSource.super.reset(key);
+            }
+            resets.add(key);
         }
 
         @Override

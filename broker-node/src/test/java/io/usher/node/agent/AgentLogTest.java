@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** What an agent logs of brokers that do not take it. */
 class AgentLogTest {
-    private final Logger log = (Logger) LoggerFactory.getLogger(Agent.class);
+    private final Logger log = (Logger) LoggerFactory.getLogger(BrokerLink.class);
     private final ListAppender<ILoggingEvent> said = new ListAppender<>();
     private final AgentFixture fixture = new AgentFixture();
 

@@ -209,7 +209,8 @@ public final class ExternalSessionSource implements SessionSource {
                     },
                     Optional.ofNullable(clientAddress),
                     started == null ? Instant.EPOCH : Instant.parse(started),
-                    unused != null && unused);
+                    unused != null && unused,
+                    Optional.empty());
         }
 
         private static String require(String name, @Nullable String value) {

@@ -19,6 +19,11 @@ record HostProcess(long pid, long parent, String name, long startTicks, String u
 
     /** Returns how long the process has run. */
     Duration age(BootClock clock) {
-        return clock.sinceBoot().minus(Duration.ofMillis(startTicks * 1000 / TICKS_PER_SECOND));
+        return clock.sinceBoot().minus(started());
+    }
+
+    /** Returns the time since boot at which the process started. */
+    Duration started() {
+        return Duration.ofMillis(startTicks * 1000 / TICKS_PER_SECOND);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param clientAddress address of the client, if the source knows it
  * @param started when it began by the host's clock; for people only
  * @param unused whether no application is open in it any more; false where the source cannot tell
+ * @param display its X server; empty unless the source is xrdp
  */
 public record ObservedSession(
         String key,
@@ -23,7 +24,8 @@ public record ObservedSession(
         ObservedState state,
         Optional<String> clientAddress,
         Instant started,
-        boolean unused) {
+        boolean unused,
+        Optional<XDisplay> display) {
 
     /** Longest key in characters, as the brokers accept it. */
     public static final int MAX_KEY = 128;
@@ -43,6 +45,6 @@ public record ObservedSession(
     /** A session of a source that does not know whether applications are open. */
     public ObservedSession(
             String key, UserName user, ObservedState state, Optional<String> clientAddress, Instant started) {
-        this(key, user, state, clientAddress, started, false);
+        this(key, user, state, clientAddress, started, false, Optional.empty());
     }
 }

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds users who got no desktop because of the session host, in the log of xrdp's session manager: it accepted the
- * user's password and started no desktop. A mistyped password and a closed logon window do not count.
+ * user's password and started no desktop. A mistyped password and a closed logon window do not count. Also finds the
+ * sessions in which it started a program that the client named.
  */
 final class SesmanLog {
     private static final Logger LOG = LoggerFactory.getLogger(SesmanLog.class);
@@ -33,12 +34,19 @@ final class SesmanLog {
     private static final Pattern FULL =
             Pattern.compile(BEGINNING + "max concurrent session limit exceeded\\. login for user (.+) denied");
     private static final Pattern BACK = Pattern.compile(BEGINNING + "\\+\\+ reconnected session: username (.+?), .*");
-    private static final Pattern STARTED = Pattern.compile(BEGINNING + "Starting [a-z ]*window manager .*");
+    private static final Pattern STARTED =
+            Pattern.compile(BEGINNING + "Starting [a-z ]*window manager .*", Pattern.DOTALL);
+    private static final Pattern NEW_DISPLAY =
+            Pattern.compile(BEGINNING + "Starting X server on display (\\d{1,4}):.*");
+    private static final Pattern ALTERNATE_SHELL = Pattern.compile(
+            BEGINNING + "Starting user requested window manager on display (\\d{1,4})[a-z ]*: (.*)", Pattern.DOTALL);
 
     /** Since when each user with an accepted password has waited for a desktop. */
     private final Map<String, Duration> waiting = new TreeMap<>();
     /** When each user was last refused by a full host. */
     private final Map<String, Duration> sentAway = new TreeMap<>();
+    /** The program that the client named, by the number of the display. */
+    private final Map<Integer, String> alternateShells = new TreeMap<>();
 
     private Optional<Path> read = Optional.empty();
     private long position;
@@ -48,6 +56,11 @@ final class SesmanLog {
     /** Returns the users who got no desktop, with the time, as last read. */
     Map<String, Duration> unserved() {
         return latest;
+    }
+
+    /** Returns the program that a client had started on a display in place of the window manager, as last read. */
+    synchronized Optional<String> alternateShell(int display) {
+        return Optional.ofNullable(alternateShells.get(display));
     }
 
     /** Reads the lines added since the last call; the first call skips the existing ones, which are old. */
@@ -92,6 +105,14 @@ final class SesmanLog {
         if (STARTED.matcher(line).matches()) {
             // The line does not name the user. Since the host does start desktops, all waiting users count as served.
             waiting.clear();
+        }
+        Matcher display = NEW_DISPLAY.matcher(line);
+        if (display.matches()) {
+            alternateShells.remove(Integer.parseInt(display.group(1)));
+        }
+        Matcher shell = ALTERNATE_SHELL.matcher(line);
+        if (shell.matches()) {
+            alternateShells.put(Integer.parseInt(shell.group(1)), shell.group(2));
         }
     }
 

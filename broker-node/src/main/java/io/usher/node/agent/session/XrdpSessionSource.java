@@ -245,13 +245,17 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     private ObservedSession observed(Desktop desktop, boolean attached) {
+        XDisplay display =
+                new XDisplay(desktop.display(), desktop.server().started(), log.alternateShell(desktop.display()));
         return new ObservedSession(
                 desktop.key(),
                 new UserName(userOf(desktop)),
                 attached ? ObservedState.ACTIVE : ObservedState.DISCONNECTED,
                 // xrdp sees the address of the RDP listener, which alone knows that of the client.
                 Optional.empty(),
-                Instant.now().minus(desktop.server().age(clock)));
+                Instant.now().minus(desktop.server().age(clock)),
+                false,
+                Optional.of(display));
     }
 
     private String network(String table) throws IOException {

@@ -190,7 +190,13 @@ class ExternalSessionSourceTest {
         assertThat(printing("{\"key\":\"7\",\"user\":\"alice\",\"state\":\"idle\",\"unused\":true}")
                         .observe())
                 .containsExactly(new ObservedSession(
-                        "7", new UserName("alice"), ObservedState.IDLE, Optional.empty(), Instant.EPOCH, true));
+                        "7",
+                        new UserName("alice"),
+                        ObservedState.IDLE,
+                        Optional.empty(),
+                        Instant.EPOCH,
+                        true,
+                        Optional.empty()));
     }
 
     @Test

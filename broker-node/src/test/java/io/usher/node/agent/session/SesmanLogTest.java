@@ -77,6 +77,20 @@ class SesmanLogTest {
     }
 
     @Test
+    void findsTheProgramThatAClientNamedUntilTheDisplayIsUsedAgain() throws IOException {
+        says("[INFO ] Starting user requested window manager on display 10: xterm");
+        says(
+                "[INFO ] Starting user requested window manager on display 11 with embedded arguments using a shell: a: b");
+        says("[INFO ] Starting the default window manager on display 12: /etc/xrdp/startwm.sh");
+        assertThat(log.alternateShell(10)).contains("xterm");
+        assertThat(log.alternateShell(11)).contains("a: b");
+        assertThat(log.alternateShell(12)).isEmpty();
+
+        says("[INFO ] Starting X server on display 10: /usr/lib/xorg/Xorg :10 -auth .Xauthority");
+        assertThat(log.alternateShell(10)).isEmpty();
+    }
+
+    @Test
     void saysNothingWithoutALog() {
         log.read(directory.resolve("none.log"), now);
 

@@ -1,0 +1,194 @@
+package io.usher.node.agent;
+
+import io.usher.node.agent.launch.HelperSetup;
+import io.usher.node.agent.launch.Launches;
+import io.usher.node.agent.lease.BootClock;
+import io.usher.node.agent.session.SessionSource;
+import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.agent.session.UserMessage;
+import io.usher.node.agent.session.XDisplay;
+import io.usher.node.ticket.Ticket;
+import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectRequest.InventoryEntry;
+import io.usher.proto.v1.ConnectResponse.RedeemResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs {@link Launches} on the agent's loop, and keeps track of whether the host has the session helper. Does nothing
+ * on a host without xrdp. Used by the loop alone.
+ */
+final class SessionHelpers implements Launches.Host {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionHelpers.class);
+    /** Also limits how often a user's process can change the inventory, and so write to the site's log. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
+    private static final String NO_DOOR = "the agent sees no tickets; set door.listen in its configuration";
+
+    private final Optional<XrdpHost> xrdp;
+    private final SessionSource source;
+    private final BootClock clock;
+    private final AgentLoop loop;
+    private final Presence presence;
+    private final Wiring wiring;
+    private final Launches launches = new Launches(this);
+    private Optional<String> problem = Optional.empty();
+    private boolean isPolling;
+
+    /**
+     * Connects the helpers with the rest of the agent.
+     *
+     * @param awaitsLaunch whether a user was admitted whose ticket no broker has answered
+     * @param observe lists the sessions soon
+     * @param changed is called when the inventory may have changed
+     */
+    record Wiring(BooleanSupplier awaitsLaunch, Runnable observe, Runnable changed) {}
+
+    SessionHelpers(Optional<XrdpHost> xrdp, Agent.Parts parts, AgentLoop loop, Presence presence, Wiring wiring) {
+        this.xrdp = xrdp;
+        this.source = parts.sessions();
+        this.clock = parts.clock();
+        this.loop = loop;
+        this.presence = presence;
+        this.wiring = wiring;
+    }
+
+    /** Starts the regular checks. Called off the loop, so that the first one comes before the first registration. */
+    void start() {
+        xrdp.ifPresent(this::check);
+    }
+
+    private void check(XrdpHost host) {
+        loop.later(() -> loop.atSource(() -> check(host)), CHECK_INTERVAL);
+        Optional<String> found = host.helper().problem();
+        loop.execute(() -> setProblem(found.or(() -> listen(host.helper()))
+                .or(() -> Optional.of(NO_DOOR).filter(text -> !host.hasDoor()))));
+    }
+
+    /** Returns why the socket could not be opened, if so. */
+    private Optional<String> listen(HelperSetup setup) {
+        try {
+            launches.listen(setup.socket());
+        } catch (IOException e) {
+            LOG.debug("cannot listen for session helpers", e);
+            return Optional.of("the agent cannot listen at " + setup.socket() + "; run it as root");
+        }
+        if (!isPolling) {
+            isPolling = true;
+            poll();
+        }
+        return Optional.empty();
+    }
+
+    private void setProblem(Optional<String> found) {
+        if (!found.equals(problem)) {
+            found.ifPresentOrElse(
+                    text -> LOG.warn("published applications need the session helper: {}", text),
+                    () -> LOG.info("new sessions run the session helper"));
+        }
+        problem = found;
+    }
+
+    private void poll() {
+        loop.later(this::poll, POLL_INTERVAL);
+        try {
+            if (launches.poll(clock.sinceBoot())) {
+                wiring.changed().run();
+            }
+        } catch (IOException e) {
+            LOG.warn("the socket for session helpers failed, and will be opened again", e);
+            close();
+        }
+    }
+
+    /** Adds what the host can do to its registration. */
+    ConnectRequest.Register.Builder describe(ConnectRequest.Register.Builder register) {
+        return register.setOneSessionPerUser(xrdp.isPresent())
+                .setSessionHelper(xrdp.isPresent() && problem.isEmpty())
+                .setSessionHelperProblem(problem.orElse(""));
+    }
+
+    /** Returns the inventory, with what the helpers report. */
+    List<InventoryEntry> inventory() {
+        return xrdp.isEmpty()
+                ? entries()
+                : entries().stream().map(launches::describe).toList();
+    }
+
+    /** Takes the brokers' answer to a ticket whose user has been admitted. */
+    void admitted(Ticket ticket, RedeemResult result) {
+        if (xrdp.isPresent()) {
+            String session = AgentResourceNames.session(ticket.session());
+            launches.admitted(session, ticket.fence().toString(), result, clock.sinceBoot());
+        }
+    }
+
+    /** Takes a new list of sessions. */
+    void observed() {
+        if (xrdp.isPresent()) {
+            launches.update(clock.sinceBoot());
+        }
+    }
+
+    void close() {
+        try {
+            launches.close();
+        } catch (IOException e) {
+            LOG.warn("could not close the socket for session helpers", e);
+        }
+    }
+
+    @Override
+    public List<InventoryEntry> entries() {
+        return presence.entries();
+    }
+
+    @Override
+    public Map<String, XDisplay> displays() {
+        return presence.displays();
+    }
+
+    @Override
+    public boolean isPresent(String session) {
+        return presence.isHere(AgentResourceNames.session(session));
+    }
+
+    @Override
+    public boolean awaitsLaunch() {
+        return wiring.awaitsLaunch().getAsBoolean();
+    }
+
+    @Override
+    public void observe() {
+        wiring.observe().run();
+    }
+
+    @Override
+    public void reset(String key) {
+        loop.atSource(() -> {
+            try {
+                source.reset(key);
+            } catch (SessionSourceException e) {
+                LOG.warn("could not end the session key={}", key, e);
+            }
+        });
+    }
+
+    @Override
+    public void message(String key, String title, String text) {
+        loop.atSource(() -> {
+            try {
+                source.message(key, new UserMessage(title, text));
+            } catch (SessionSourceException e) {
+                LOG.warn("could not show a message in the session key={}", key, e);
+            }
+        });
+    }
+}
