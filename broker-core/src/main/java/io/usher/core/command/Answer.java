@@ -1,5 +1,6 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerProfile;
@@ -20,6 +21,7 @@ import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.Session;
@@ -73,6 +75,7 @@ public sealed interface Answer extends Reply {
      * @param rule why this session
      * @param warnings exceeded limits of which the user is to be warned
      * @param routes public routes to the host, in order of preference; empty where none were set
+     * @param hostOpensResource whether the ticket has a launch for the session helper
      */
     record Granted(
             SessionId session,
@@ -84,7 +87,8 @@ public sealed interface Answer extends Reply {
             LogTime expires,
             DecisionRule rule,
             List<LimitFinding> warnings,
-            List<Route> routes)
+            List<Route> routes,
+            @AddedLater(level = 4) boolean hostOpensResource)
             implements Answer {
 
         public Granted {
@@ -103,8 +107,15 @@ public sealed interface Answer extends Reply {
     /** The number of places in queues that were renewed or given up. */
     record QueueMoved(int entries) implements Answer {}
 
-    /** The user may enter; the session is theirs. */
-    record Redeemed(SessionId session, UserName user) implements Answer {}
+    /**
+     * The user may enter; the session is theirs.
+     *
+     * @param launch empty if the host had no session helper when the ticket was issued
+     */
+    record Redeemed(
+            SessionId session,
+            UserName user,
+            @AddedLater(level = 4) Optional<LaunchOrder> launch) implements Answer {}
 
     /**
      * An inventory was processed.

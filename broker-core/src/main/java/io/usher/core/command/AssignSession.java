@@ -6,6 +6,7 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
+import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Wish;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param prelaunch whether the session is begun before the user asks for it: held for a while, and for the next launch;
  *     never together with a wait
  * @param useKnownGroups whether the groups of the user's latest sign-in count where the request has none
+ * @param returnTo the only session that may be assigned; nothing is started in it. Never with a wait or a prelaunch
  */
 public record AssignSession(
         UserName user,
@@ -31,7 +33,8 @@ public record AssignSession(
         List<GroupName> groups,
         Optional<Duration> mayWait,
         boolean prelaunch,
-        @AddedLater(level = 3) boolean useKnownGroups)
+        @AddedLater(level = 3) boolean useKnownGroups,
+        @AddedLater(level = 4) Optional<ReturnTarget> returnTo)
         implements Command {
 
     /** Shortest wait; anything shorter counts as none. */
@@ -50,6 +53,9 @@ public record AssignSession(
         if (prelaunch && mayWait.isPresent()) {
             throw new IllegalArgumentException("a session that is begun ahead must not wait for a seat");
         }
+        if (returnTo.isPresent() && (prelaunch || mayWait.isPresent())) {
+            throw new IllegalArgumentException("a return to a session cannot be combined with a wait or a prelaunch");
+        }
     }
 
     /** A request whose groups are all that count. */
@@ -60,7 +66,7 @@ public record AssignSession(
             List<GroupName> groups,
             Optional<Duration> mayWait,
             boolean prelaunch) {
-        this(user, resource, client, groups, mayWait, prelaunch, false);
+        this(user, resource, client, groups, mayWait, prelaunch, false, Optional.empty());
     }
 
     /** A request without a prelaunch. */
@@ -88,12 +94,20 @@ public record AssignSession(
     public AssignSession by(UserName spelled) {
         return spelled.equals(user)
                 ? this
-                : new AssignSession(spelled, resource, client, groups, mayWait, prelaunch, useKnownGroups);
+                : new AssignSession(spelled, resource, client, groups, mayWait, prelaunch, useKnownGroups, returnTo);
     }
 
     /** The same request with the groups that the site knows. */
     public AssignSession in(List<GroupName> known) {
-        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false);
+        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false, returnTo);
+    }
+
+    /** The same request without the session to return to, if a site of the level does not support that. */
+    public AssignSession at(FeatureLevel level) {
+        return level.covers(FeatureLevel.LAUNCHES)
+                ? this
+                : new AssignSession(
+                        user, resource, client, groups, mayWait, prelaunch, useKnownGroups, Optional.empty());
     }
 
     /** The request without the time that it may wait. */
@@ -145,6 +159,9 @@ public record AssignSession(
 
     @Override
     public FeatureLevel needs() {
+        if (returnTo.isPresent()) {
+            return FeatureLevel.LAUNCHES;
+        }
         return useKnownGroups ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 
@@ -153,6 +170,7 @@ public record AssignSession(
     public Command asked() {
         return client.address().isEmpty() && !useKnownGroups
                 ? this
-                : new AssignSession(user, resource, client.withoutAddress(), groups, mayWait, prelaunch);
+                : new AssignSession(
+                        user, resource, client.withoutAddress(), groups, mayWait, prelaunch, false, returnTo);
     }
 }

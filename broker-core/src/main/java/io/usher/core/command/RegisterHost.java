@@ -3,6 +3,7 @@ package io.usher.core.command;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.Registration;
@@ -21,7 +22,8 @@ public record RegisterHost(
         String agentInstance,
         String endpoint,
         HostSettings proposed,
-        @AddedLater(level = 3) int sessionLimit)
+        @AddedLater(level = 3) int sessionLimit,
+        @AddedLater(level = 4) HostCapabilities capabilities)
         implements Command {
 
     /** Refuses values that would otherwise fail only when the command is executed. */
@@ -33,16 +35,26 @@ public record RegisterHost(
 
     /** The registration of a host without a session limit of its own. */
     public RegisterHost(HostId id, PoolId pool, String agentInstance, String endpoint, HostSettings proposed) {
-        this(id, pool, agentInstance, endpoint, proposed, 0);
+        this(id, pool, agentInstance, endpoint, proposed, 0, HostCapabilities.NONE);
     }
 
     /** The same registration without fields that a site of the level does not support. */
     public RegisterHost at(FeatureLevel level) {
-        return level.covers(needs()) ? this : new RegisterHost(id, pool, agentInstance, endpoint, proposed);
+        return new RegisterHost(
+                id,
+                pool,
+                agentInstance,
+                endpoint,
+                proposed,
+                level.covers(FeatureLevel.THIRD) ? sessionLimit : 0,
+                level.covers(FeatureLevel.LAUNCHES) ? capabilities : HostCapabilities.NONE);
     }
 
     @Override
     public FeatureLevel needs() {
+        if (!capabilities.equals(HostCapabilities.NONE)) {
+            return FeatureLevel.LAUNCHES;
+        }
         return sessionLimit == 0 ? FeatureLevel.FIRST : FeatureLevel.THIRD;
     }
 
@@ -53,7 +65,8 @@ public record RegisterHost(
                 && host.pool().equals(pool)
                 && present.agentInstance().equals(agentInstance)
                 && present.endpoint().equals(endpoint)
-                && present.sessionLimit() == sessionLimit;
+                && present.sessionLimit() == sessionLimit
+                && present.capabilities().equals(capabilities);
     }
 
     @Override

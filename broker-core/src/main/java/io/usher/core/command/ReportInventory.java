@@ -1,6 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
@@ -57,6 +58,16 @@ public record ReportInventory(
             LogPosition ordersDone,
             List<InventoryEntry> entries) {
         this(host, incarnation, epoch, ordersDone, entries, List.of());
+    }
+
+    /** The same inventory with other entries. */
+    public ReportInventory with(List<InventoryEntry> newEntries) {
+        return new ReportInventory(host, incarnation, epoch, ordersDone, newEntries, reports);
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return entries.stream().anyMatch(InventoryEntry::hasHelperReport) ? FeatureLevel.LAUNCHES : FeatureLevel.FIRST;
     }
 
     @Override

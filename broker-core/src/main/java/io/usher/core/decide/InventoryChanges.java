@@ -22,6 +22,7 @@ import io.usher.core.model.session.SessionParts;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
+import io.usher.core.state.BrokerView;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,11 +32,13 @@ final class InventoryChanges {
     private final CommandContext context;
     private final Host host;
     private final NameForm names;
+    private final HelperReports reports;
 
-    InventoryChanges(CommandContext context, Host host, NameForm names) {
+    InventoryChanges(BrokerView view, CommandContext context, Host host) {
         this.context = context;
         this.host = host;
-        this.names = names;
+        this.names = view.names();
+        this.reports = new HelperReports(view, context, host);
     }
 
     /** The host reports the session. A session that has ended must be ended there too. */
@@ -56,7 +59,11 @@ final class InventoryChanges {
                 .filter(action -> action.kind() == ActionKind.DISCONNECT)
                 .filter(action -> seen == SessionState.DISCONNECTED || isDone(action, ordersDone))
                 .isPresent();
-        return changed(session, disconnectDone ? status.withoutAction() : status, SessionChange.OBSERVED, events);
+        Session reported = reports.apply(session, entry);
+        SessionStatus next = disconnectDone ? status.withoutAction() : status;
+        return reported.launches().equals(session.launches())
+                ? changed(session, next, SessionChange.OBSERVED, events)
+                : write(reported, next, SessionChange.OBSERVED, events);
     }
 
     /** The session runs without an assignment: it takes a seat, regardless of limits. */
@@ -75,13 +82,14 @@ final class InventoryChanges {
                 context.now(),
                 true,
                 Optional.empty());
-        Session session = new Session(new SessionParts(
+        Session found = new Session(new SessionParts(
                 new SessionId(position),
                 new SessionSubject(names.spelled(entry.user()), Optional.empty(), ClientInfo.UNKNOWN),
                 new Seat(host.pool(), host.id()),
                 grant,
                 status,
                 context.position()));
+        Session session = reports.apply(found, entry);
         events.add(new SessionChanged(session, SessionChange.ADOPTED));
         return session;
     }
@@ -105,7 +113,11 @@ final class InventoryChanges {
             return Optional.empty();
         }
         if (ticketIsOut(session, ordersDone)) {
-            return Optional.of(changed(session, status.awaited(context.now()), SessionChange.OBSERVED, events));
+            Session empty = session.launches()
+                    .map(launches ->
+                            session.with(launches.restarted(session.grant().fence()), context.position()))
+                    .orElse(session);
+            return Optional.of(changed(empty, status.awaited(context.now()), SessionChange.OBSERVED, events));
         }
         changed(session, status.ended(EndReason.GONE_FROM_HOST, context.now()), SessionChange.ENDED, events);
         return Optional.empty();
@@ -134,9 +146,10 @@ final class InventoryChanges {
     }
 
     private Session changed(Session session, SessionStatus status, SessionChange change, List<Event> events) {
-        if (status.equals(session.status())) {
-            return session;
-        }
+        return status.equals(session.status()) ? session : write(session, status, change, events);
+    }
+
+    private Session write(Session session, SessionStatus status, SessionChange change, List<Event> events) {
         Session after = session.with(status, context.position());
         events.add(new SessionChanged(after, change));
         return after;

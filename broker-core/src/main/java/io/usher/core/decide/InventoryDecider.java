@@ -78,7 +78,7 @@ final class InventoryDecider {
 
     private Ruling take(ReportInventory command, Host host, List<Event> events) {
         InventoryMatch match = InventoryMatch.of(view, command);
-        InventoryChanges changes = new InventoryChanges(context, host, view.names());
+        InventoryChanges changes = new InventoryChanges(view, context, host);
         SortedMap<SessionId, Session> after = new TreeMap<>();
         SortedMap<String, Binding> bindings = new TreeMap<>();
         int strangers = 0;

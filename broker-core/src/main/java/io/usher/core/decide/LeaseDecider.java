@@ -17,8 +17,11 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.LogonFailures;
 import io.usher.core.model.session.EndReason;
+import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
+import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
@@ -74,6 +77,7 @@ final class LeaseDecider {
         BindingDecider bindings = new BindingDecider(view, context);
         events.addAll(bindings.expire(command.limit()));
         events.addAll(bindings.release(due));
+        releaseReservations(command.limit(), events);
         return new Ruling(new LeasesExpired(due.size(), logOffs.size(), late.size()), events);
     }
 
@@ -96,6 +100,27 @@ final class LeaseDecider {
                 || session.grant()
                         .incarnation()
                         .equals(view.host(session.host()).orElseThrow().incarnation());
+    }
+
+    /** Frees the resources of unused tickets. Comes last, since it builds on the other changes to the sessions. */
+    private void releaseReservations(int limit, List<Event> events) {
+        List<Session> due = view.dueReservations(context.now(), limit);
+        if (due.isEmpty()) {
+            return;
+        }
+        SortedMap<SessionId, Session> changed = new TreeMap<>();
+        for (Event event : events) {
+            if (event instanceof SessionChanged change) {
+                changed.put(change.session().id(), change.session());
+            }
+        }
+        for (Session before : due) {
+            Session session = changed.getOrDefault(before.id(), before);
+            if (session.state() != SessionState.ENDED) {
+                Launches left = Launches.of(session).released(context.now());
+                events.add(new SessionChanged(session.with(left, context.position()), SessionChange.RELEASED));
+            }
+        }
     }
 
     /** Each order has its own name, so that one that the host cannot execute does not affect the others. */

@@ -93,7 +93,11 @@ final class RegistrationDecider {
     private Ruling move(Host host, RegisterHost command) {
         Registration before = host.registration();
         Registration moved = new Registration(
-                before.incarnation(), before.agentInstance(), command.endpoint(), command.sessionLimit());
+                before.incarnation(),
+                before.agentInstance(),
+                command.endpoint(),
+                command.sessionLimit(),
+                command.capabilities());
         return answer(host.with(moved, host.status(), context.position()), HostChange.REGISTERED);
     }
 
@@ -102,7 +106,8 @@ final class RegistrationDecider {
                 new HostIncarnation(context.position()),
                 command.agentInstance(),
                 command.endpoint(),
-                command.sessionLimit());
+                command.sessionLimit(),
+                command.capabilities());
     }
 
     private HostStatus begun(Optional<Load> idle) {

@@ -17,6 +17,9 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.host.LogonFailures;
 import io.usher.core.model.session.Grant;
+import io.usher.core.model.session.Launch;
+import io.usher.core.model.session.LaunchOrder;
+import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.OpenTicket;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
@@ -106,6 +109,12 @@ final class TicketDecider {
         if (context.now().isAfter(expires)) {
             return Optional.of(Refusal.of(RefusalReason.TICKET_EXPIRED, "ticket", command.fence()));
         }
+        boolean isReturn =
+                launchOf(command, session).filter(launch -> !launch.opens()).isPresent();
+        if (isReturn && session.state() == SessionState.PENDING) {
+            // It has ended on its host since the ticket was issued, so the arrival would start a new one.
+            return Optional.of(Refusal.of(RefusalReason.SESSION_NOT_FOUND, "session", session.id()));
+        }
         if (session.isLoggingOff()) {
             return Optional.of(Refusal.of(RefusalReason.SESSION_ENDING, "session", session.id()));
         }
@@ -123,10 +132,21 @@ final class TicketDecider {
         Grant grant = session.grant();
         Grant used = grant.earlier(command.fence()).map(grant::used).orElseGet(grant::used);
         Session arrived = session.with(status, context.position()).with(used, context.position());
+        Optional<Launch> launch = launchOf(command, session);
+        if (launch.isPresent()) {
+            boolean isDesktop = HelperReports.isDesktop(view, launch.get().resource());
+            arrived = arrived.with(Launches.of(session).redeemed(launch.get(), isDesktop), context.position());
+        }
+        Optional<LaunchOrder> order =
+                launch.filter(Launch::viaHelper).map(found -> LaunchOrder.of(found, view.resource(found.resource())));
         List<Event> events = new ArrayList<>();
         events.add(new SessionChanged(arrived, SessionChange.REDEEMED));
         heard(view.host(command.host()).orElseThrow(), command.epoch()).ifPresent(events::add);
-        return Ruling.answer(new Redeemed(session.id(), session.user()), events.toArray(Event[]::new));
+        return Ruling.answer(new Redeemed(session.id(), session.user(), order), events.toArray(Event[]::new));
+    }
+
+    private static Optional<Launch> launchOf(RedeemTicket command, Session session) {
+        return session.launches().flatMap(launches -> launches.ticket(command.fence()));
     }
 
     /** A user has arrived, so the host admits users, whatever failed before. */

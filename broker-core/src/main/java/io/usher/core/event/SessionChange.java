@@ -18,6 +18,8 @@ public enum SessionChange {
     ACTION_WITHDRAWN,
     /** Its host was lost. */
     LOST,
+    /** A ticket was not used in time, and no longer reserves its resource. */
+    RELEASED,
     /** It has ended. */
     ENDED
 }

@@ -48,4 +48,16 @@ public final class Identifier {
         }
         return value;
     }
+
+    /** Makes any text valid for {@link #requireText}: shortens it, and replaces forbidden characters with blanks. */
+    public static String sanitizeText(String value, int maxLength) {
+        StringBuilder text = new StringBuilder();
+        value.substring(0, Math.min(value.length(), maxLength))
+                .codePoints()
+                .map(c -> Character.isISOControl(c) || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)
+                        ? ' '
+                        : c)
+                .forEach(text::appendCodePoint);
+        return text.toString();
+    }
 }

@@ -18,6 +18,9 @@ public interface Ranking {
     /** Unavailable hosts, in order of id, up to the limit. */
     List<CandidateVerdict> rejected(int limit);
 
+    /** The verdict on one host; empty if it is not part of this ranking. */
+    Optional<CandidateVerdict> find(HostId host);
+
     /** The number of hosts for each verdict; verdicts without a host are left out. */
     List<VerdictCount> counts();
 }

@@ -154,6 +154,9 @@ public interface BrokerView {
     /** Ended sessions that a host has been ordered to end, and still listed in its last inventory. */
     List<Session> endedSessionsOn(HostId host);
 
+    /** Live view of the ended sessions that are still kept. */
+    Collection<Session> endedSessions();
+
     /** Live view of the bindings of hosts. */
     OwnedHosts bindings();
 
@@ -200,7 +203,8 @@ public interface BrokerView {
 
     /**
      * The next time at which the lease of a PENDING session ends, the failed logons of a host are forgotten, an
-     * unattended session is to be logged off, a pending action times out, or an unused binding expires.
+     * unattended session is to be logged off, a pending action times out, or an unused binding or the reservation of an
+     * unused ticket expires.
      */
     Optional<LogTime> nextDeadline();
 
@@ -212,6 +216,9 @@ public interface BrokerView {
 
     /** Unattended sessions that are to be logged off at the given time, in order of time and id. */
     List<Session> dueLogOffs(LogTime time, int limit);
+
+    /** Live sessions with an unused ticket whose reservation is over at the given time, in order of time and id. */
+    List<Session> dueReservations(LogTime time, int limit);
 
     /** An action that is pending or was settled recently. */
     Optional<Action> action(ActionId id);

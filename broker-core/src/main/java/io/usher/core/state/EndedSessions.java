@@ -6,6 +6,7 @@ import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.table.DeadlineIndex;
 import io.usher.core.state.table.PagedTable;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,9 +43,9 @@ final class EndedSessions {
         return sessions == null ? List.of() : List.copyOf(sessions.values());
     }
 
-    /** In order of id. */
-    List<Session> all() {
-        return List.copyOf(byId.all());
+    /** Live view, in order of id. */
+    Collection<Session> all() {
+        return byId.all();
     }
 
     /**

@@ -23,10 +23,9 @@ final class LogOffTime {
                 : due;
     }
 
-    /** Whether only applications were opened in it; a deleted resource does not count as one. */
+    /** Whether only applications are open in it; a deleted resource does not count as one. */
     private static boolean isOfApplications(BrokerView view, Session session) {
-        return session.resource().filter(id -> isApplication(view, id)).isPresent()
-                && session.furtherResources().stream().allMatch(id -> isApplication(view, id));
+        return session.resource().isPresent() && session.resources().stream().allMatch(id -> isApplication(view, id));
     }
 
     private static boolean isApplication(BrokerView view, ResourceId id) {

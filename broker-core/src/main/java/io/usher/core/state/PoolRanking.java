@@ -215,6 +215,11 @@ final class PoolRanking implements Ranking {
     }
 
     @Override
+    public Optional<CandidateVerdict> find(HostId host) {
+        return places.find(host).map(Place::standing);
+    }
+
+    @Override
     public List<VerdictCount> counts() {
         // Read once: a dry run may read it at the same time.
         List<VerdictCount> known = latestCounts;

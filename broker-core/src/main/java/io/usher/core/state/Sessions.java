@@ -6,6 +6,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.model.session.SessionState;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The table of live sessions with its indexes by user, by resource and by deadline. */
 final class Sessions {
@@ -28,6 +30,8 @@ final class Sessions {
     // Times at which the leases of PENDING sessions end. The positions that name them are in memory with them; their
     // ids are not.
     private final DeadlineIndex<LogTime, LogPosition> deadlines = new DeadlineIndex<>();
+    // When the next reservation of an unused ticket ends, for the sessions that have one.
+    private final DeadlineIndex<LogTime, LogPosition> reservations = new DeadlineIndex<>();
     private final Hosts hosts;
 
     /**
@@ -81,11 +85,20 @@ final class Sessions {
     }
 
     Optional<LogTime> nextDeadline() {
-        return deadlines.next();
+        return Stream.concat(deadlines.next().stream(), reservations.next().stream())
+                .min(LogTime::compareTo);
     }
 
     List<Session> due(LogTime time, int limit) {
-        return deadlines.due(time, limit).stream()
+        return due(deadlines, time, limit);
+    }
+
+    List<Session> dueReservations(LogTime time, int limit) {
+        return due(reservations, time, limit);
+    }
+
+    private List<Session> due(DeadlineIndex<LogTime, LogPosition> index, LogTime time, int limit) {
+        return index.due(time, limit).stream()
                 .map(created -> byId.find(created).orElseThrow())
                 .toList();
     }
@@ -169,6 +182,7 @@ final class Sessions {
     /** Adds the session to its host, and its deadline if it has one. */
     private void enter(Session session) {
         seatsOf(session).add(session);
+        session.launches().flatMap(Launches::nextRelease).ifPresent(time -> reservations.add(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.add(session.leaseEnds(), session.created());
         }
@@ -176,6 +190,9 @@ final class Sessions {
 
     private void leave(Session session) {
         seatsOf(session).remove(session);
+        session.launches()
+                .flatMap(Launches::nextRelease)
+                .ifPresent(time -> reservations.remove(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.remove(session.leaseEnds(), session.created());
         }

@@ -221,6 +221,11 @@ public final class State implements BrokerView {
     }
 
     @Override
+    public Collection<Session> endedSessions() {
+        return ended.all();
+    }
+
+    @Override
     public List<Session> endedSessionsOn(HostId host) {
         return ended.untoldOn(host);
     }
@@ -330,6 +335,11 @@ public final class State implements BrokerView {
     @Override
     public List<Session> dueSessions(LogTime time, int limit) {
         return sessions.due(time, limit);
+    }
+
+    @Override
+    public List<Session> dueReservations(LogTime time, int limit) {
+        return sessions.dueReservations(time, limit);
     }
 
     @Override

@@ -150,7 +150,7 @@ public record StateImage(
                 List.copyOf(state.folders.values()),
                 List.copyOf(state.hosts.all()),
                 Collections.unmodifiableList(new ArrayList<>(state.sessions.all())),
-                state.ended.all(),
+                List.copyOf(state.ended.all()),
                 List.copyOf(state.actions.all()),
                 List.copyOf(state.bindings.all()),
                 state.cursors.entrySet().stream()

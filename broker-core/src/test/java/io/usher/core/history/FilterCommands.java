@@ -54,7 +54,8 @@ final class FilterCommands {
                 groups,
                 mayWait,
                 mayWait.isEmpty() && chance.percent(20),
-                groups.isEmpty() && chance.percent(40));
+                groups.isEmpty() && chance.percent(40),
+                Optional.empty());
     }
 
     Command createFolder() {

@@ -11,6 +11,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.InventoryEntry;
@@ -66,7 +67,8 @@ final class HostCommands {
                 agent,
                 id + ":" + (chance.percent(90) ? 3389 : 3390),
                 admin.hostSettings(),
-                view.featureLevel().covers(FeatureLevel.THIRD) && chance.percent(20) ? chance.between(1, 4) : 0);
+                view.featureLevel().covers(FeatureLevel.THIRD) && chance.percent(20) ? chance.between(1, 4) : 0,
+                HostCapabilities.NONE);
     }
 
     Command markHostLost(BrokerView view) {

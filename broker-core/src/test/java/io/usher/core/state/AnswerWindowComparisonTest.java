@@ -154,8 +154,8 @@ class AnswerWindowComparisonTest {
                                 new LimitFinding(
                                         LimitKind.USERS_OF_RESOURCE, 3, 4, OverLimitPolicy.WARN_USER_AND_START)))),
                 oneOf(List.of(
-                        List.of(),
-                        List.of(new Route(RouteKind.GATEWAY, "gate:443"), new Route(RouteKind.DIRECT, "")))));
+                        List.of(), List.of(new Route(RouteKind.GATEWAY, "gate:443"), new Route(RouteKind.DIRECT, "")))),
+                chance.nextBoolean());
     }
 
     private LogPosition position() {

@@ -14,7 +14,6 @@ import io.usher.node.api.call.FieldChecks;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.error.ApiException;
-import io.usher.node.api.mapping.DecisionMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.DecisionServiceGrpc;
@@ -24,6 +23,7 @@ import io.usher.proto.v1.ExplainDecisionResponse;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListDecisionsResponse;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -44,11 +44,14 @@ public final class DecisionGrpc extends DecisionServiceGrpc.DecisionServiceImplB
         calls.answer(observer, call -> {
             Function<BrokerView, Optional<Decision>> query =
                     new FieldChecks().required("name", () -> query(request.getName()));
-            return call.read(request.getConsistency(), query)
+            return call.read(
+                            request.getConsistency(),
+                            view -> query.apply(view)
+                                    .map(decision -> DecisionOutcomes.of(view, List.of(decision))
+                                            .toProto(decision)))
                     .thenApply(found -> ExplainDecisionResponse.newBuilder()
                             .setHeader(call.header(found))
-                            .setDecision(DecisionMapping.toProto(
-                                    found.value().orElseThrow(() -> notFound(request.getName()))))
+                            .setDecision(found.value().orElseThrow(() -> notFound(request.getName())))
                             .build());
         });
     }
@@ -64,15 +67,24 @@ public final class DecisionGrpc extends DecisionServiceGrpc.DecisionServiceImplB
                     Boolean.toString(request.getOnlyNotices()),
                     request.getUser(),
                     request.getResource());
-            CompletionStage<ReadResult<Listing<Decision>>> listed = call.read(
-                    request.getConsistency(),
-                    view -> Listing.of(page, view.decisions(), decision -> key(decision.position()), filter));
+            CompletionStage<ReadResult<Found>> listed =
+                    call.read(request.getConsistency(), view -> find(view, page, filter));
             return listed.thenApply(found -> ListDecisionsResponse.newBuilder()
                     .setHeader(call.header(found))
-                    .addAllDecisions(found.value().map(DecisionMapping::toProto).objects())
-                    .setNextPageToken(found.value().nextToken(page))
+                    .addAllDecisions(found.value()
+                            .page()
+                            .map(found.value().outcomes()::toProto)
+                            .objects())
+                    .setNextPageToken(found.value().page().nextToken(page))
                     .build());
         });
+    }
+
+    private record Found(Listing<Decision> page, DecisionOutcomes outcomes) {}
+
+    private static Found find(BrokerView view, Page page, Predicate<Decision> filter) {
+        Listing<Decision> listed = Listing.of(page, view.decisions(), decision -> key(decision.position()), filter);
+        return new Found(listed, DecisionOutcomes.of(view, listed.objects()));
     }
 
     private static Predicate<Decision> filter(ListDecisionsRequest request, NameForm names) {

@@ -58,10 +58,27 @@ public record SessionFilter(
 
     /** Whether the session passes the filter; the name rules decide which names mean the same user. */
     public boolean letsThrough(Session session, NameForm names) {
+        return resource.map(session::hasOpened).orElse(true) && matchesOtherFields(session, names);
+    }
+
+    /**
+     * Like {@link #letsThrough}, for a watch: it also follows a resource that has failed, or was the first and is
+     * closed.
+     */
+    public boolean follows(Session session, NameForm names) {
+        boolean concerned = resource.isEmpty()
+                || session.hasOpened(resource.get())
+                || session.resource().equals(resource)
+                || session.launchFailure()
+                        .map(failure -> failure.launch().resource())
+                        .equals(resource);
+        return concerned && matchesOtherFields(session, names);
+    }
+
+    private boolean matchesOtherFields(Session session, NameForm names) {
         return user.map(wanted -> names.isSame(wanted, session.user())).orElse(true)
                 && host.map(session.host()::equals).orElse(true)
                 && pool.map(session.seat().pool()::equals).orElse(true)
-                && resource.map(session::hasOpened).orElse(true)
                 && state.map(session.state()::equals).orElse(true)
                 && client.map(wanted -> wanted.test(session.client())).orElse(true);
     }

@@ -11,6 +11,7 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.ClientScope;
 import io.usher.node.api.call.Assignments;
@@ -62,7 +63,7 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
             AssignSession command =
                     SessionMapping.toCommand(ClientScope.of(request, call.names()), ClientAddress.current());
             AnswerForms forms = AnswerForms.of(request);
-            return call.submit(command, request.getRequestId())
+            return submit(call, command, request.getRequestId())
                     .thenCompose(committed -> committed.reply() instanceof Queued queued
                             ? place(call, queued).thenApply(builder -> response(call, committed, builder))
                             : assignments
@@ -72,6 +73,14 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
                                             committed,
                                             AssignSessionResponse.newBuilder().setAssignment(assignment))));
         });
+    }
+
+    private static CompletionStage<Committed> submit(Call call, AssignSession command, String requestId) {
+        // Linearizable: a broker that is behind must not turn a return into a request that may start a session.
+        return command.returnTo().isEmpty()
+                ? call.submit(command, requestId)
+                : call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
+                        .thenCompose(level -> call.submit(command.at(level.value()), requestId));
     }
 
     private static AssignSessionResponse response(

@@ -48,6 +48,11 @@ public record Access(
         return new Access(state, owner(resource, folders, state), message(resource, folders), findings);
     }
 
+    /** The effective state of a resource, whoever asks. */
+    public static ResourceState effectiveState(BrokerView view, Resource resource) {
+        return state(resource, FolderPath.to(view, resource.settings().folder()).folders());
+    }
+
     /** Whether every filter admits the client. */
     public boolean isAllowed() {
         return isLetIn(findings);

@@ -93,14 +93,23 @@ final class AssignmentAnswer {
                 grant.expires(),
                 decision.rule(),
                 warnings(decision.limits()),
-                NearestRoutes.of(view, host, resource));
+                NearestRoutes.of(view, host, resource),
+                host.hasSessionHelper());
         Optional<QueueEntry> place = QueueAdmission.placeOf(view, user, resource.id());
-        if (place.isEmpty()) {
+        // A ticket that starts nothing is not what a user in the queue waits for.
+        if (place.isEmpty() || isReturn(session)) {
             return new Ruling(granted, events);
         }
         List<Event> all = new ArrayList<>(events);
         all.add(new QueueLeft(place.get(), context.now(), granted));
         return new Ruling(granted, all);
+    }
+
+    private static boolean isReturn(Session session) {
+        return session.launches()
+                .flatMap(launches -> launches.ticket(session.grant().fence()))
+                .filter(launch -> !launch.opens())
+                .isPresent();
     }
 
     private static List<LimitFinding> warnings(List<LimitFinding> findings) {

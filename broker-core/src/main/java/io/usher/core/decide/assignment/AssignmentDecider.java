@@ -93,6 +93,10 @@ public final class AssignmentDecider {
     }
 
     private Ruling enter(AssignSession command, Resource resource, Access access) {
+        if (command.returnTo().isPresent()) {
+            return new Reconnect(view, context)
+                    .returnTo(command, command.returnTo().get(), resource, access);
+        }
         return new ExistingSession(view, resource)
                 .of(command.user(), command.client(), context.now())
                 .map(session -> new Reconnect(view, context).enter(command, session, resource, access))

@@ -19,6 +19,7 @@ import io.usher.core.state.BrokerView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the user's own session, which has precedence over every placement. In a pool with one session per user any live
@@ -27,6 +28,9 @@ import java.util.Optional;
  * session of another application, connected or not, on a host that may serve it; unless its users are counted: there
  * they would still count after they closed it. The order of preference: a session whose host admits the user, then the
  * same resource, then a disconnected one, then one of the same client, then the one left last, then the oldest.
+ *
+ * <p>The session helper reports closed applications. So on its hosts counted applications are shared too, and the
+ * resources of a session are those that are open in it.
  *
  * <p>A lost session cannot be assigned until its host is up again. From then on it is the user's own, although the host
  * has yet to report whether it still runs: if it were given up, the host would be ordered to end it. If it is gone, the
@@ -166,9 +170,23 @@ final class ExistingSession {
                 .isPresent();
         return isShared
                 && resource.kind() == ResourceKind.APPLICATION
-                && !isCounted(resource)
-                && isApplication(session)
+                && (hasHelper(session) ? hasApplication(session) : !isCounted(resource) && isApplication(session))
                 && isSuitable(session);
+    }
+
+    private boolean hasApplication(Session session) {
+        return Stream.concat(session.resource().stream(), session.furtherResources().stream())
+                .flatMap(id -> view.resource(id).stream())
+                .anyMatch(found -> found.kind() == ResourceKind.APPLICATION);
+    }
+
+    /** Whether the resource runs in the session, or can be started there. */
+    boolean canServe(Session session) {
+        return isSameResource(session) || (hasHelper(session) && isSuitable(session));
+    }
+
+    private boolean hasHelper(Session session) {
+        return view.host(session.host()).filter(Host::hasSessionHelper).isPresent();
     }
 
     private boolean isApplication(Session session) {
@@ -209,7 +227,9 @@ final class ExistingSession {
     }
 
     private boolean isSameResource(Session session) {
-        return session.resource().equals(Optional.of(resource.id()));
+        boolean isFirst = session.resource().equals(Optional.of(resource.id()));
+        // A prelaunched session is held for its resource even after its ticket has expired.
+        return hasHelper(session) ? session.hasOpened(resource.id()) || (isFirst && session.isPrelaunched()) : isFirst;
     }
 
     /** Whether its host admits no user, not even to reconnect. */

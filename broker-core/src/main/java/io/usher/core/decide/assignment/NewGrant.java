@@ -4,8 +4,11 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.Pool;
+import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Grant;
+import io.usher.core.model.session.Launch;
+import io.usher.core.model.session.LaunchIntent;
 import io.usher.core.state.BrokerView;
 
 /** Creates the ticket for an assignment, and sets for how long the session keeps its seat without an arrival. */
@@ -32,5 +35,11 @@ final class NewGrant {
     Grant held(Host host) {
         Pool pool = view.pool(host.pool()).orElseThrow();
         return of(host).heldUntil(context.now().plus(pool.settings().sessions().prelaunchHold()));
+    }
+
+    /** What the ticket of a grant is for. */
+    Launch launch(Grant grant, Host host, LaunchIntent intent, ResourceId resource) {
+        LogTime reservedUntil = grant.expires().plus(view.siteSettings().lostAfter());
+        return new Launch(grant.fence(), intent, resource, reservedUntil, host.hasSessionHelper());
     }
 }

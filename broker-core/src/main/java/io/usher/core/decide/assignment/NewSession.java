@@ -1,5 +1,6 @@
 package io.usher.core.decide.assignment;
 
+import io.usher.core.command.Answer.Granted;
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
@@ -26,6 +27,9 @@ import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
+import io.usher.core.model.session.Grant;
+import io.usher.core.model.session.LaunchIntent;
+import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Seat;
@@ -41,7 +45,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Assigns a new session: limits first, then a host, or a place in the queue. */
+/**
+ * Assigns a new session: limits first, then a host, or a place in the queue. Where that fails, the user may get their
+ * session on a host that runs only one per user.
+ */
 final class NewSession {
 
     private final BrokerView view;
@@ -70,6 +77,18 @@ final class NewSession {
                         .isNameMissing(resource.settings().pools())) {
             return Ruling.refuse(RefusalReason.CLIENT_NAME_MISSING, "resource", resource.id());
         }
+        SingleSessionHosts hosts = new SingleSessionHosts(view, command.user());
+        Ruling placed = placeWithinLimits(command, resource, access, hosts);
+        if (placed.reply() instanceof Granted) {
+            return placed;
+        }
+        return hosts.fallback(command.wish(), resource)
+                .map(session -> new Reconnect(view, context).enter(command, session, resource, access))
+                .orElse(placed);
+    }
+
+    private Ruling placeWithinLimits(
+            AssignSession command, Resource resource, Access access, SingleSessionHosts hosts) {
         UsageLimits limits = new UsageLimits(view, command.user(), resource);
         List<LimitFinding> everywhere = limits.everywhere();
         for (LimitFinding finding : everywhere) {
@@ -77,7 +96,7 @@ final class NewSession {
                 return answer.overLimit(command, everywhere, finding, access);
             }
         }
-        PoolSearch search = search(command, resource, limits);
+        PoolSearch search = search(command, resource, limits, hosts);
         List<LimitFinding> reached = new ArrayList<>(everywhere);
         reached.addAll(search.reached());
         if (search.isKeptOut()) {
@@ -109,7 +128,7 @@ final class NewSession {
                 Optional.empty());
     }
 
-    private PoolSearch search(AssignSession command, Resource resource, UsageLimits limits) {
+    private PoolSearch search(AssignSession command, Resource resource, UsageLimits limits, SingleSessionHosts hosts) {
         List<PoolId> pools = resource.settings().pools();
         // One flag saves all other users further work.
         Optional<HostBinding> own =
@@ -117,7 +136,7 @@ final class NewSession {
         return own.map(binding -> new OwnHost(view, command.wish())
                         .search(binding, limits, resource.settings().labels().requiredLabels()))
                 .orElseGet(() -> PoolSearch.through(
-                        view, pools, limits, new PoolSearch.Asker(placeOf(command), wishes(command, resource))));
+                        view, pools, limits, new PoolSearch.Asker(placeOf(command), wishes(command, resource), hosts)));
     }
 
     /** Labels that the host should carry; empty for any host, as for most resources. */
@@ -174,13 +193,7 @@ final class NewSession {
     }
 
     private Ruling settle(AssignSession command, Resource resource, Host host, Decision decision) {
-        Session session = new Session(new SessionParts(
-                new SessionId(context.position()),
-                new SessionSubject(command.user(), Optional.of(resource.id()), command.client()),
-                new Seat(host.pool(), host.id()),
-                QueueAdmission.isAhead(view, command) ? grants.held(host) : grants.of(host),
-                pending(),
-                context.position()));
+        Session session = begin(command, resource, host);
         List<Event> events = new ArrayList<>();
         for (Session lost : new ExistingSession(view, resource).superseded(command.user())) {
             Session ended = SessionDecider.endedUntold(lost, EndReason.SUPERSEDED, context);
@@ -200,6 +213,21 @@ final class NewSession {
         }
         events.add(new DecisionRecorded(decision));
         return answer.grant(session, host, resource, decision, events);
+    }
+
+    private Session begin(AssignSession command, Resource resource, Host host) {
+        Grant grant = QueueAdmission.isAhead(view, command) ? grants.held(host) : grants.of(host);
+        Optional<Launches> launches = host.hasSessionHelper()
+                ? Optional.of(Launches.NONE.issued(grants.launch(grant, host, LaunchIntent.OPEN, resource.id()), grant))
+                : Optional.empty();
+        return new Session(new SessionParts(
+                new SessionId(context.position()),
+                new SessionSubject(command.user(), Optional.of(resource.id()), command.client()),
+                new Seat(host.pool(), host.id()),
+                grant,
+                pending(),
+                context.position(),
+                launches));
     }
 
     /** All sessions that begin at the same time share one status: thousands in a storm of logons. */

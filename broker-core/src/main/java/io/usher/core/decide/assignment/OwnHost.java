@@ -87,6 +87,9 @@ final class OwnHost {
                 seats.inFlight(),
                 SeatCost.UNKNOWN,
                 false));
+        if (verdict.isPlaceable() && new SingleSessionHosts(view, wish.user()).contains(host.id())) {
+            return Verdict.HAS_SESSION;
+        }
         boolean isTaken = verdict.isPlaceable()
                 && view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
                 && isUsedByFormerOwner(host, binding);

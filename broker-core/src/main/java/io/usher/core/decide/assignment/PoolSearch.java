@@ -49,8 +49,9 @@ record PoolSearch(
      *
      * @param place of a waiting user; users before it are not overtaken
      * @param wishes labels that the host should carry, the best first and the required ones last; empty for any host
+     * @param hosts that cannot take another session of the user
      */
-    record Asker(Optional<QueueEntry> place, List<List<Label>> wishes) {}
+    record Asker(Optional<QueueEntry> place, List<List<Label>> wishes, SingleSessionHosts hosts) {}
 
     /**
      * Searches. A host with failing logons comes after those of all pools; in a site of the first release only after
@@ -108,10 +109,9 @@ record PoolSearch(
             if (!closed.equals(Optional.of(Verdict.USER_LIMIT))) {
                 method = Optional.of(pool.settings().method());
             }
-            labels = closed.isPresent() ? labels : meetable(view, pool.id(), asker.wishes());
-            Placement placement = closed.isPresent()
-                    ? keptOut(view, pool.id(), closed.get())
-                    : place(view, pool, labels, asker.wishes());
+            labels = closed.isPresent() ? labels : meetable(view, pool.id(), asker);
+            Placement placement =
+                    closed.isPresent() ? keptOut(view, pool.id(), closed.get()) : place(view, pool, labels, asker);
             candidates = joined(placement.candidates(), candidates);
             counts = sum(counts, placement.counts());
             if (pools.size() > 1) {
@@ -147,32 +147,31 @@ record PoolSearch(
      * The first set of labels that an available host carries; without one, the required labels. A host with failing
      * logons counts only where there is no other: a preference must not prevent logons.
      */
-    private static List<Label> meetable(BrokerView view, PoolId pool, List<List<Label>> wishes) {
+    private static List<Label> meetable(BrokerView view, PoolId pool, Asker asker) {
+        List<List<Label>> wishes = asker.wishes();
         if (wishes.isEmpty()) {
             return List.of();
         }
         Optional<List<Label>> met = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                ? firstMet(view, pool, wishes, verdict -> verdict == Verdict.ELIGIBLE)
+                ? firstMet(pool, asker, verdict -> verdict == Verdict.ELIGIBLE)
                 : Optional.empty();
-        return met.or(() -> firstMet(view, pool, wishes, Verdict::isPlaceable))
-                .orElseGet(() -> wishes.get(wishes.size() - 1));
+        return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable)).orElseGet(() -> wishes.get(wishes.size() - 1));
     }
 
-    private static Optional<List<Label>> firstMet(
-            BrokerView view, PoolId pool, List<List<Label>> wishes, Predicate<Verdict> isGood) {
-        return wishes.stream()
-                .filter(wish -> view.ranking(pool, wish).best(1).stream()
+    private static Optional<List<Label>> firstMet(PoolId pool, Asker asker, Predicate<Verdict> isGood) {
+        return asker.wishes().stream()
+                .filter(wish -> asker.hosts().ranking(pool, wish).best(1).stream()
                         .map(CandidateVerdict::verdict)
                         .anyMatch(isGood))
                 .findFirst();
     }
 
-    private static Placement place(BrokerView view, Pool pool, List<Label> labels, List<List<Label>> wishes) {
+    private static Placement place(BrokerView view, Pool pool, List<Label> labels, Asker asker) {
         Placement placement =
-                Placement.search(pool.settings(), view.ranking(pool.id(), labels), view.cursor(pool.id()));
-        return wishes.isEmpty()
+                Placement.search(pool.settings(), asker.hosts().ranking(pool.id(), labels), view.cursor(pool.id()));
+        return asker.wishes().isEmpty()
                 ? placement
-                : new Placement(placement.chosen(), placement.candidates(), counts(view, pool.id(), wishes));
+                : new Placement(placement.chosen(), placement.candidates(), counts(view, pool.id(), asker));
     }
 
     /** A result without a host, with one reason for all. */
@@ -182,9 +181,10 @@ record PoolSearch(
     }
 
     /** The number of hosts for each verdict among those with the required labels, and the number of the others. */
-    private static List<VerdictCount> counts(BrokerView view, PoolId pool, List<List<Label>> wishes) {
-        List<Label> required = wishes.get(wishes.size() - 1);
-        List<VerdictCount> counts = new ArrayList<>(view.ranking(pool, required).counts());
+    private static List<VerdictCount> counts(BrokerView view, PoolId pool, Asker asker) {
+        List<Label> required = asker.wishes().get(asker.wishes().size() - 1);
+        List<VerdictCount> counts =
+                new ArrayList<>(asker.hosts().ranking(pool, required).counts());
         int suitable = counts.stream().mapToInt(VerdictCount::hosts).sum();
         counts.add(new VerdictCount(Verdict.UNSUITABLE, view.hostsOf(pool).size() - suitable));
         return counts;

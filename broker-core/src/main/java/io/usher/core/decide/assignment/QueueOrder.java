@@ -30,7 +30,15 @@ public final class QueueOrder {
         return view.queueOf(pool).stream()
                 .filter(entry -> ownSession(view, entry, now)
                         .map(session -> session.seat().pool().equals(pool) && isOpen(session, now))
-                        .orElseGet(() -> isOwnHostFree(view, entry, pool)));
+                        .orElseGet(() -> isOwnHostFree(view, entry, pool) || hasFallback(view, entry, pool, now)));
+    }
+
+    /** Whether the waiting user can open the resource in a session of the pool instead of getting a new one. */
+    private static boolean hasFallback(BrokerView view, QueueEntry entry, PoolId pool, LogTime now) {
+        return new SingleSessionHosts(view, entry.user())
+                .fallback(entry.wish(), view.resource(entry.resource()).orElseThrow())
+                .filter(session -> session.seat().pool().equals(pool) && isOpen(session, now))
+                .isPresent();
     }
 
     private static boolean isOpen(Session session, LogTime now) {
@@ -100,14 +108,17 @@ public final class QueueOrder {
                 .of(entry.user(), entry.wish().client(), now);
     }
 
-    /** Whether an available host carries the labels that the resource requires. */
+    /** Whether a host that is available to the user carries the labels that the resource requires. */
     private static boolean isServed(BrokerView view, QueueEntry entry, PoolId pool) {
         List<Label> required = view.resource(entry.resource())
                 .orElseThrow()
                 .settings()
                 .labels()
                 .requiredLabels();
-        return required.isEmpty() || !view.ranking(pool, required).best(1).isEmpty();
+        return !new SingleSessionHosts(view, entry.user())
+                .ranking(pool, required)
+                .best(1)
+                .isEmpty();
     }
 
     private static boolean isKeptFrom(BrokerView view, QueueEntry entry, PoolId pool) {

@@ -14,7 +14,11 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Grant;
+import io.usher.core.model.session.Launch;
+import io.usher.core.model.session.LaunchIntent;
+import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.LimitFinding;
+import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionSubject;
@@ -38,6 +42,25 @@ final class Reconnect {
         grants = new NewGrant(view, context);
     }
 
+    /** Assigns the session that the request names, or none. */
+    Ruling returnTo(AssignSession command, ReturnTarget target, Resource resource, Access access) {
+        Optional<Session> found = view.sessionsOf(command.user()).stream()
+                .filter(session -> session.id().equals(target.session()))
+                .filter(session ->
+                        resource.settings().pools().contains(session.seat().pool()))
+                // Before the first arrival there is nothing on the host to return to.
+                .filter(session -> session.status().confirmed().isPresent())
+                .filter(session -> target.reconnect() || session.runsOrStarts(resource.id()))
+                .findFirst();
+        if (found.isEmpty()) {
+            return Ruling.refuse(RefusalReason.SESSION_NOT_FOUND, "session", target.session());
+        }
+        Host host = view.host(found.get().host()).orElseThrow();
+        return host.isUp()
+                ? enter(command, found.get(), resource, access)
+                : Ruling.refuse(RefusalReason.HOST_IS_LOST, "host", host.id());
+    }
+
     Ruling enter(AssignSession command, Session session, Resource resource, Access access) {
         Host host = view.host(session.host()).orElseThrow();
         if (session.isLoggingOff()) {
@@ -49,11 +72,15 @@ final class Reconnect {
         if (isTicketNeeded(command, session)) {
             return Ruling.refuse(RefusalReason.USER_ON_THE_WAY, "session", session.id());
         }
-        boolean isFurther =
-                view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) && !session.hasOpened(resource.id());
-        return isFurther
+        return isOpening(command, session)
                 ? open(command, session, resource, access)
                 : regrant(command, session, resource, List.of(), access);
+    }
+
+    private boolean isOpening(AssignSession command, Session session) {
+        return view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
+                && command.returnTo().isEmpty()
+                && !session.hasOpened(command.resource());
     }
 
     /**
@@ -82,8 +109,7 @@ final class Reconnect {
         if (reached.stream().anyMatch(finding -> finding.policy().refuses())) {
             return answer.overLimit(command, reached, reached.get(0), access);
         }
-        SessionSubject subject = session.subject().opening(resource.id());
-        return regrant(command, session.with(subject, context.position()), resource, reached, access);
+        return regrant(command, session, resource, reached, access);
     }
 
     private Ruling regrant(
@@ -95,10 +121,9 @@ final class Reconnect {
         // Before level 3 a new ticket made the earlier ones void.
         Grant grant =
                 view.featureLevel().covers(FeatureLevel.THIRD) ? latest.after(session.grant(), context.now()) : latest;
-        SessionSubject subject = session.subject().from(command.client());
-        Session granted = session.with(subject, context.position()).with(grant, context.position());
+        Session granted = withTicket(command, session, host, grant);
         Decision decision =
-                answer.unplaced(command, ruleOf(session, resource), Optional.of(host.id()), reached, access);
+                answer.unplaced(command, ruleOf(command, session, resource), Optional.of(host.id()), reached, access);
         return answer.grant(
                 granted,
                 host,
@@ -107,8 +132,25 @@ final class Reconnect {
                 List.of(new SessionChanged(granted, SessionChange.REGRANTED), new DecisionRecorded(decision)));
     }
 
-    private DecisionRule ruleOf(Session session, Resource resource) {
-        if (new ExistingSession(view, resource).isShared(session)) {
+    private Session withTicket(AssignSession command, Session session, Host host, Grant grant) {
+        SessionSubject subject = session.subject().from(command.client());
+        Session granted = session.with(
+                        isOpening(command, session) ? subject.opening(command.resource()) : subject, context.position())
+                .with(grant, context.position());
+        if (!host.hasSessionHelper()
+                && session.launches().isEmpty()
+                && command.returnTo().isEmpty()) {
+            return granted;
+        }
+        LaunchIntent intent = command.returnTo()
+                .map(target -> target.reconnect() ? LaunchIntent.RECONNECT : LaunchIntent.RAISE)
+                .orElse(LaunchIntent.OPEN);
+        Launch launch = grants.launch(grant, host, intent, command.resource());
+        return granted.with(Launches.of(session).issued(launch, grant), context.position());
+    }
+
+    private DecisionRule ruleOf(AssignSession command, Session session, Resource resource) {
+        if (command.returnTo().isEmpty() && new ExistingSession(view, resource).isShared(session)) {
             return DecisionRule.SHARED_SESSION;
         }
         return session.state() == SessionState.DISCONNECTED ? DecisionRule.RECONNECTED : DecisionRule.EXISTING_SESSION;

@@ -20,8 +20,11 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Further corrected decisions and commands that level 2 does not know. */
     public static final FeatureLevel THIRD = new FeatureLevel(3);
 
+    /** Session helpers: tickets have launches, and hosts report the resources that run. */
+    public static final FeatureLevel LAUNCHES = new FeatureLevel(4);
+
     /** To be raised with the first change that a released version could not execute. */
-    private static final int HIGHEST = 3;
+    private static final int HIGHEST = 4;
 
     public FeatureLevel {
         Range.require("feature level", value, 1, Integer.MAX_VALUE);

@@ -98,4 +98,9 @@ public record Host(
     public boolean isUp() {
         return status.state() == HostState.UP;
     }
+
+    /** See {@link HostCapabilities#sessionHelper()}. */
+    public boolean hasSessionHelper() {
+        return registration.capabilities().sessionHelper();
+    }
 }

@@ -18,7 +18,8 @@ public record Registration(
         HostIncarnation incarnation,
         String agentInstance,
         String endpoint,
-        @AddedLater(level = 3) int sessionLimit) {
+        @AddedLater(level = 3) int sessionLimit,
+        @AddedLater(level = 4) HostCapabilities capabilities) {
 
     /** Longest agent instance in characters. */
     public static final int MAX_AGENT_INSTANCE = 64;
@@ -36,7 +37,7 @@ public record Registration(
 
     /** A registration of a host without a session limit. */
     public Registration(HostIncarnation incarnation, String agentInstance, String endpoint) {
-        this(incarnation, agentInstance, endpoint, 0);
+        this(incarnation, agentInstance, endpoint, 0, HostCapabilities.NONE);
     }
 
     /** Throws {@link IllegalArgumentException} when the value is outside its range. */

@@ -1,5 +1,6 @@
 package io.usher.core.model.session;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
@@ -17,19 +18,26 @@ import java.util.stream.Stream;
  *
  * @param created position of the command that created it; names it
  * @param changed position of the latest change
+ * @param launches empty for most sessions of hosts without the session helper
  */
-public record Session(LogPosition created, PackedAssignment assignment, SessionStatus status, LogPosition changed) {
+public record Session(
+        LogPosition created,
+        PackedAssignment assignment,
+        SessionStatus status,
+        LogPosition changed,
+        @AddedLater(level = 4) Optional<Launches> launches) {
 
     public Session(SessionParts parts) {
         this(
                 parts.id().created(),
                 new PackedAssignment(parts.subject(), parts.seat(), parts.grant()),
                 parts.status(),
-                parts.changed());
+                parts.changed(),
+                parts.launches());
     }
 
     public SessionParts parts() {
-        return new SessionParts(id(), subject(), seat(), grant(), status, changed);
+        return new SessionParts(id(), subject(), seat(), grant(), status, changed, launches);
     }
 
     public SessionId id() {
@@ -75,19 +83,46 @@ public record Session(LogPosition created, PackedAssignment assignment, SessionS
         return assignment.furtherResources();
     }
 
-    /** All resources that the user has opened in it, each once. */
+    /** All resources for whose limits it counts, each once. */
     public List<ResourceId> resources() {
         List<ResourceId> further = furtherResources();
+        Optional<ResourceId> first =
+                launches.isEmpty() ? resource() : resource().filter(launches.get()::holds);
         return further.isEmpty()
-                ? resource().map(List::of).orElse(List.of())
-                : Stream.concat(resource().stream(), further.stream())
-                        .distinct()
-                        .toList();
+                ? first.map(List::of).orElse(List.of())
+                : Stream.concat(first.stream(), further.stream()).distinct().toList();
     }
 
-    /** Whether the user has opened the resource in it. */
+    /** Whether the user has opened the resource in it, and it has not been released since. */
     public boolean hasOpened(ResourceId resource) {
-        return assignment.isFor(resource) || furtherResources().contains(resource);
+        return launches.isPresent()
+                ? launches.get().holds(resource)
+                : assignment.isFor(resource) || furtherResources().contains(resource);
+    }
+
+    /** The resources that run in it. Without the session helper a host starts only the first one. */
+    public List<ResourceId> runningResources() {
+        if (state() == SessionState.ENDED || status.confirmed().isEmpty()) {
+            return List.of();
+        }
+        return helperResources()
+                .map(OpenResources::running)
+                .orElseGet(() -> resource().filter(this::hasOpened).stream().toList());
+    }
+
+    /** Whether the resource runs in it, or is starting there. */
+    public boolean runsOrStarts(ResourceId resource) {
+        return runningResources().contains(resource)
+                || helperResources().filter(open -> open.contains(resource)).isPresent();
+    }
+
+    private Optional<OpenResources> helperResources() {
+        return launches.filter(known -> !known.isWithoutHelper()).map(Launches::open);
+    }
+
+    /** The latest launch that failed in it. */
+    public Optional<LaunchFailure> launchFailure() {
+        return launches.flatMap(Launches::failure);
     }
 
     /** Whether the name of its user is exactly this. */
@@ -111,15 +146,36 @@ public record Session(LogPosition created, PackedAssignment assignment, SessionS
     }
 
     public Session with(SessionStatus newStatus, LogPosition position) {
-        return new Session(created, assignment, newStatus, position);
+        return new Session(created, assignment, newStatus, position, launches);
+    }
+
+    /** The session with other launches, and without the further resources that they no longer hold. */
+    public Session with(Launches newLaunches, LogPosition position) {
+        List<ResourceId> further =
+                furtherResources().stream().filter(newLaunches::holds).toList();
+        Session pruned = further.equals(furtherResources())
+                ? this
+                : with(new SessionSubject(user(), resource(), client(), further), position);
+        // Saves the memory where they say nothing that the session does not say itself.
+        boolean isRedundant = newLaunches.isWithoutHelper()
+                && newLaunches.tickets().isEmpty()
+                && newLaunches.admitted().isEmpty()
+                && newLaunches.failure().isEmpty()
+                && resource().map(newLaunches::holds).orElse(true);
+        return new Session(
+                created,
+                pruned.assignment,
+                status,
+                position,
+                isRedundant ? Optional.empty() : Optional.of(newLaunches));
     }
 
     public Session with(Grant newGrant, LogPosition position) {
-        return new Session(created, new PackedAssignment(subject(), seat(), newGrant), status, position);
+        return new Session(created, new PackedAssignment(subject(), seat(), newGrant), status, position, launches);
     }
 
     public Session with(SessionSubject newSubject, LogPosition position) {
-        return new Session(created, new PackedAssignment(newSubject, seat(), grant()), status, position);
+        return new Session(created, new PackedAssignment(newSubject, seat(), grant()), status, position, launches);
     }
 
     /**
@@ -133,7 +189,8 @@ public record Session(LogPosition created, PackedAssignment assignment, SessionS
                 created,
                 assignment.sharing(host, created),
                 other.map(Session::status).filter(status::equals).orElse(status),
-                changed.equals(created) ? created : changed);
+                changed.equals(created) ? created : changed,
+                launches);
     }
 
     /** Whether the host was ordered to end it. */

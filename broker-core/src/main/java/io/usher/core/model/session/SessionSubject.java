@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param resource the requested one; empty for a session that a host reported without an assignment by a broker
  * @param client the client of the latest assignment
  * @param furtherResources other resources that the user has opened in it, in order of first opening; kept until the
- *     session ends, since hosts report sessions and not the applications in them
+ *     session ends, or until the session helper reports that they are closed
  */
 public record SessionSubject(
         UserName user,
@@ -26,8 +26,11 @@ public record SessionSubject(
         this(user, resource, client, List.of());
     }
 
-    /** The same subject with one more resource, which the user has not opened in it before. */
+    /** The same subject with a resource that is not open in it at present. */
     public SessionSubject opening(ResourceId id) {
+        if (resource.equals(Optional.of(id))) {
+            return this;
+        }
         List<ResourceId> all =
                 Stream.concat(furtherResources.stream(), Stream.of(id)).toList();
         return new SessionSubject(user, resource, client, all);

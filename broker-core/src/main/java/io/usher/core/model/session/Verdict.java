@@ -27,7 +27,9 @@ public enum Verdict {
     /** The user has as many sessions in its pool as the pool allows. */
     USER_LIMIT,
     /** Other users wait for a seat in its pool. */
-    AWAITED;
+    AWAITED,
+    /** It runs only one session per user, and the user has one there. */
+    HAS_SESSION;
 
     /** Whether the host may take the session. */
     public boolean isPlaceable() {

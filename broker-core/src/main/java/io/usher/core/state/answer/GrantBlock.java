@@ -34,10 +34,10 @@ final class GrantBlock implements AnswerBlock {
 
     private static final String END = "\n";
 
-    // Fields before the texts: time of the answer, fingerprint, three positions, expiry of the ticket, and length of
-    // the texts.
+    // Fields before the texts: time of the answer, fingerprint, three positions, expiry of the ticket, whether the
+    // host opens the resource, and length of the texts.
     private static final int POSITION = Long.BYTES + Integer.BYTES;
-    private static final int HEAD = 3 * Long.BYTES + 3 * POSITION + Integer.BYTES;
+    private static final int HEAD = 3 * Long.BYTES + 3 * POSITION + Byte.BYTES + Integer.BYTES;
 
     /** Number of the line with which the routes begin. */
     private static final int ROUTES = 6;
@@ -94,7 +94,10 @@ final class GrantBlock implements AnswerBlock {
         put(granted.session().created());
         put(granted.incarnation().registered());
         put(granted.fence().position());
-        grants.putLong(granted.expires().epochMillis()).putInt(texts.length).put(texts);
+        grants.putLong(granted.expires().epochMillis())
+                .put((byte) (granted.hostOpensResource() ? 1 : 0))
+                .putInt(texts.length)
+                .put(texts);
         return place;
     }
 
@@ -131,6 +134,7 @@ final class GrantBlock implements AnswerBlock {
         HostIncarnation incarnation = new HostIncarnation(position(grant));
         Fence fence = new Fence(position(grant));
         LogTime expires = new LogTime(grant.getLong());
+        boolean hostOpensResource = grant.get() != 0;
         byte[] texts = new byte[grant.getInt()];
         grant.get(texts);
         String[] lines = new String(texts, StandardCharsets.UTF_8).split(END, -1);
@@ -145,7 +149,8 @@ final class GrantBlock implements AnswerBlock {
                 expires,
                 DecisionRule.valueOf(lines[4]),
                 warnings(lines, warnings),
-                routes(lines, warnings));
+                routes(lines, warnings),
+                hostOpensResource);
         return new RememberedAnswer(new RequestId(lines[0]), payload, answered, granted);
     }
 

@@ -111,6 +111,11 @@ abstract class ForwardingView implements BrokerView {
     }
 
     @Override
+    public Collection<Session> endedSessions() {
+        return before.endedSessions();
+    }
+
+    @Override
     public List<Session> endedSessionsOn(HostId host) {
         return before.endedSessionsOn(host);
     }
@@ -178,6 +183,11 @@ abstract class ForwardingView implements BrokerView {
     @Override
     public List<Session> dueSessions(LogTime time, int limit) {
         return before.dueSessions(time, limit);
+    }
+
+    @Override
+    public List<Session> dueReservations(LogTime time, int limit) {
+        return before.dueReservations(time, limit);
     }
 
     @Override

@@ -68,11 +68,10 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
     private final Caller caller = Caller.current();
     private final OpenQuestions questions = new OpenQuestions(this::send);
     private final StreamInventories inventories = new StreamInventories();
+    private final WithheldRegistration withheld = new WithheldRegistration();
 
     private volatile Optional<HostId> host = Optional.empty();
     private volatile Optional<Life> life = Optional.empty();
-    /** The full registration, if the site's feature level is too low for all of it. */
-    private volatile Optional<RegisterHost> withheld = Optional.empty();
 
     private boolean ended;
     private boolean ordersTold;
@@ -224,7 +223,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         return call.read(Freshness.LINEARIZABLE, view -> attempt(wanted.at(view.featureLevel()), view))
                 .thenCompose(found -> {
                     Attempt attempt = found.value();
-                    withheld = Optional.of(wanted).filter(whole -> !whole.equals(attempt.command()));
+                    withheld.set(wanted, attempt.command());
                     return attempt.inForce()
                             .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
                             .orElseGet(() -> commit(call, attempt.command()));
@@ -236,24 +235,6 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         NewHostCheck.require(view, caller, command);
         return new Attempt(
                 command, view.host(command.id()).filter(command::isInForce).map(known -> registered(known, view)));
-    }
-
-    /**
-     * Registers in full once the site's feature level allows it. The agent's own registration message does not change.
-     */
-    private CompletionStage<Void> completeRegistration() {
-        Optional<RegisterHost> rest = withheld;
-        if (rest.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Call call = calls.open(PATIENCE);
-        return call.read(Freshness.STALE, BrokerView::featureLevel).thenCompose(level -> {
-            if (!level.value().covers(rest.get().needs())) {
-                return CompletableFuture.completedFuture(null);
-            }
-            withheld = Optional.empty();
-            return call.submit(rest.get()).thenAccept(Call::accepted);
-        });
     }
 
     private CompletionStage<Registered> commit(Call call, RegisterHost command) {
@@ -310,33 +291,41 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         haveRegister(Refusal.of(again.reason(), "host", speaker.host()));
                     }
                 })
-                .thenCompose(answered -> completeRegistration());
+                .thenCompose(answered -> withheld.complete(() -> calls.open(PATIENCE)));
     }
 
     private CompletionStage<Void> redeem(ConnectRequest.Redeem redeem, Life speaker) {
-        return calls.open(PATIENCE)
-                .submit(
+        Call call = calls.open(PATIENCE);
+        return call.submit(
                         AgentMapping.toCommand(redeem, speaker.host(), speaker.incarnation()),
                         AgentMapping.requestId(redeem))
-                .handle((committed, failure) -> {
-                    if (failure != null) {
-                        send(refusal(failure, redeem.getEpoch()));
-                    } else {
-                        answer(redeem, committed.reply());
-                    }
+                .thenCompose(committed -> answer(call, redeem.getEpoch(), committed.reply(), speaker.host()))
+                .exceptionally(failure -> {
+                    send(refusal(failure, redeem.getEpoch()));
                     return null;
                 });
     }
 
-    private void answer(ConnectRequest.Redeem redeem, Reply reply) {
+    private CompletionStage<Void> answer(Call call, long epoch, Reply reply, HostId speaker) {
         if (reply instanceof Redeemed redeemed) {
-            send(ConnectResponse.newBuilder()
-                    .setRedeemResult(AgentMapping.admitted(redeemed.user(), redeem.getEpoch()))
-                    .build());
-        } else if (reply instanceof Refusal refusal) {
-            send(refusal(ApiException.of(refusal), redeem.getEpoch()));
+            return admitted(call, epoch, redeemed, speaker)
+                    .thenAccept(result -> send(
+                            ConnectResponse.newBuilder().setRedeemResult(result).build()));
+        }
+        if (reply instanceof Refusal refusal) {
+            send(refusal(ApiException.of(refusal), epoch));
             haveRegisterIfDue(refusal);
         }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private static CompletionStage<ConnectResponse.RedeemResult> admitted(
+            Call call, long epoch, Redeemed redeemed, HostId speaker) {
+        ConnectResponse.RedeemResult result = AgentMapping.admitted(redeemed.user(), epoch);
+        return redeemed.launch()
+                .map(order -> call.read(Freshness.STALE, view -> HelperMessages.isApplicationsOnly(view, speaker))
+                        .thenApply(found -> HelperMessages.withLaunch(result, order, found.value())))
+                .orElseGet(() -> CompletableFuture.completedFuture(result));
     }
 
     private CompletionStage<Void> inventory(ConnectRequest.Inventory inventory, Life speaker) {
@@ -345,7 +334,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             ordersTold = false;
         }
         return inventories
-                .take(calls.open(PATIENCE), AgentMapping.toCommand(inventory, speaker.host(), speaker.incarnation()))
+                .take(calls.open(PATIENCE), inventory, speaker.host(), speaker.incarnation())
                 .thenAccept(reply -> {
                     if (reply instanceof InventoryTaken taken) {
                         send(ConnectResponse.newBuilder()

@@ -5,9 +5,14 @@ import io.usher.core.command.Answer.InventoryTaken;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
+import io.usher.node.api.mapping.AgentMapping;
 import io.usher.node.replication.Freshness;
+import io.usher.proto.v1.ConnectRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,8 +44,21 @@ final class StreamInventories {
         latest = Optional.empty();
     }
 
-    /** Returns the core's answer, even a refusal. */
-    CompletionStage<Reply> take(Call call, ReportInventory inventory) {
+    /** Returns the core's answer, even a refusal. Reports of session helpers are dropped below their feature level. */
+    CompletionStage<Reply> take(Call call, ConnectRequest.Inventory message, HostId host, HostIncarnation incarnation) {
+        ReportInventory plain = AgentMapping.toCommand(message, host, incarnation);
+        if (!HelperMessages.hasReports(message)) {
+            return take(call, plain);
+        }
+        return call.read(Freshness.STALE, BrokerView::featureLevel)
+                .thenCompose(level -> take(
+                        call,
+                        level.value().covers(FeatureLevel.LAUNCHES)
+                                ? HelperMessages.withReports(plain, message)
+                                : plain));
+    }
+
+    private CompletionStage<Reply> take(Call call, ReportInventory inventory) {
         int entries = inventory.entries().hashCode();
         Optional<Latest> before = latest.filter(last -> last.epoch() + 1 == inventory.epoch())
                 .filter(last -> last.entries() == entries && inventory.reports().isEmpty());

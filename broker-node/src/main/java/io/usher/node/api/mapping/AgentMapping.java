@@ -4,6 +4,7 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
@@ -15,6 +16,7 @@ import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
@@ -76,7 +78,16 @@ public final class AgentMapping {
                 register.getAgentInstance(),
                 register.getEndpoint(),
                 settings.get(),
-                register.getSessionLimit()));
+                register.getSessionLimit(),
+                capabilities(register)));
+    }
+
+    private static HostCapabilities capabilities(ConnectRequest.Register register) {
+        String problem = Identifier.sanitizeText(register.getSessionHelperProblem(), HostCapabilities.MAX_PROBLEM);
+        return new HostCapabilities(
+                register.getOneSessionPerUser(),
+                register.getSessionHelper(),
+                Optional.of(problem).filter(text -> !text.isEmpty()));
     }
 
     public static HostPing toPing(ConnectRequest.Ping ping, HostId host, HostIncarnation incarnation) {

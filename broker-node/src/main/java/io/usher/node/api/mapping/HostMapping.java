@@ -135,7 +135,9 @@ public final class HostMapping {
                 .setLoad(CounterMapping.toProto(host.status().load()))
                 .addAllRoutes(RouteMapping.toProto(host.settings().routes()))
                 .addAllLabels(LabelMapping.toProto(host.settings().labels()))
+                .setSessionHelper(host.hasSessionHelper())
                 .setEtag(PoolMapping.etag(host.changed()));
+        host.registration().capabilities().sessionHelperProblem().ifPresent(builder::setSessionHelperProblem);
         host.settings().agentlessAddress().ifPresent(builder::setAgentlessAddress);
         policy.pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(policy.timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);

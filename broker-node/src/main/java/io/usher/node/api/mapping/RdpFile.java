@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * Writes the settings file of Remote Desktop clients: one {@code name:type:value} on each line, {@code s} for a text.
  * The ticket is sent as "loadbalanceinfo", which clients send as their routing token; an application is the "alternate
- * shell" of its session. Names and values have no line ends: none of the texts may contain control characters.
+ * shell" of its session, unless the host opens it itself. Names and values have no line ends: none of the texts may
+ * contain control characters.
  *
  * <p>The file names only the first route. Clients do not try several addresses: an "alternate full address" replaces
  * the "full address".
@@ -29,7 +30,7 @@ final class RdpFile {
         add(file, "full address", assignment.getRoutes(0).getEndpoint());
         add(file, "username", user);
         add(file, "loadbalanceinfo", assignment.getTicket());
-        resource.filter(found -> found.kind() == ResourceKind.APPLICATION)
+        resource.filter(found -> found.kind() == ResourceKind.APPLICATION && !assignment.getHostOpensResource())
                 .ifPresent(application ->
                         add(file, "alternate shell", application.settings().commandLine()));
         return file.toString();

@@ -10,7 +10,10 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
+import io.usher.core.model.session.FailedLaunch;
 import io.usher.core.model.session.Grant;
+import io.usher.core.model.session.LaunchFailure;
+import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.node.api.call.FieldChecks;
@@ -61,6 +64,7 @@ public final class SessionMapping {
         if (request.getPrelaunch() && request.hasMaxWait()) {
             checks.violate("prelaunch", "must not be set together with max_wait, found both");
         }
+        Supplier<Optional<ReturnTarget>> target = returnTarget(checks, request);
         UserFacts told = checks.result(facts);
         return new AssignSession(
                 told.user(),
@@ -69,7 +73,22 @@ public final class SessionMapping {
                 told.groups(),
                 wait.get(),
                 request.getPrelaunch(),
-                request.getUseKnownGroups());
+                request.getUseKnownGroups(),
+                target.get());
+    }
+
+    private static Supplier<Optional<ReturnTarget>> returnTarget(FieldChecks checks, AssignSessionRequest request) {
+        boolean named = !request.getSession().isEmpty();
+        if (named && (request.getPrelaunch() || request.hasMaxWait())) {
+            checks.violate("session", "must not be set together with max_wait or prelaunch");
+        }
+        if (!named && request.getReconnect()) {
+            checks.violate("reconnect", "requires session");
+        }
+        return checks.check(
+                "session",
+                () -> Names.optional(request.getSession(), Names::session)
+                        .map(id -> new ReturnTarget(id, request.getReconnect())));
     }
 
     /** Reads a filter by state; empty for all. */
@@ -115,6 +134,7 @@ public final class SessionMapping {
                 .setTicketExpireTime(Times.of(granted.expires()))
                 .setRule(RULES.toProto(granted.rule()))
                 .setDecision(Names.ofDecision(granted.fence().position()))
+                .setHostOpensResource(granted.hostOpensResource())
                 .addAllRoutes(RouteMapping.toProto(granted));
         granted.warnings().forEach(warning -> builder.addWarnings(LimitMapping.toProto(warning)));
         return builder.build();
@@ -143,9 +163,23 @@ public final class SessionMapping {
                 .setRequestId(grant.request().map(Object::toString).orElse(""))
                 .setRevision(session.changed().index());
         session.furtherResources().forEach(resource -> builder.addFurtherResources(Names.of(resource)));
+        session.runningResources().forEach(resource -> builder.addRunningResources(Names.of(resource)));
+        session.launchFailure().ifPresent(failure -> builder.setLaunchFailure(toProto(failure)));
         session.status().action().ifPresent(action -> builder.setPendingAction(ACTIONS.toProto(action.kind())));
         session.status().unusedSince().ifPresent(time -> builder.setUnusedTime(Times.of(time)));
         session.status().endReason().ifPresent(reason -> builder.setEndReason(END_REASONS.toProto(reason)));
+        return builder.build();
+    }
+
+    /** Returns a launch that failed. */
+    public static io.usher.proto.v1.LaunchFailure toProto(LaunchFailure failure) {
+        FailedLaunch launch = failure.launch();
+        io.usher.proto.v1.LaunchFailure.Builder builder = io.usher.proto.v1.LaunchFailure.newBuilder()
+                .setResource(Names.of(launch.resource()))
+                .setFence(launch.fence().toString())
+                .setError(launch.error())
+                .setFailTime(Times.of(failure.time()));
+        launch.exitCode().ifPresent(builder::setExitCode);
         return builder.build();
     }
 

@@ -36,7 +36,7 @@ public record SessionWatch(SessionFilter filter, Supplier<NameForm> names)
 
     @Override
     public boolean isAbout(Session session) {
-        return filter.letsThrough(session, names.get());
+        return filter.follows(session, names.get());
     }
 
     @Override

@@ -60,6 +60,13 @@ import picocli.CommandLine.Parameters;
         })
 public final class HostCommand extends CommandGroup {
 
+    private static void printHelperHint(Host host, Printer printer) {
+        HostTable.helperHint(host).filter(hint -> printer.isForPeople()).ifPresent(hint -> {
+            printer.line("");
+            printer.line(hint);
+        });
+    }
+
     /** Shows hosts. */
     @Command(
             name = "list",
@@ -122,6 +129,7 @@ public final class HostCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .build());
             printer.one(response, response.getHost(), HostTable.at(now()));
+            printHelperHint(response.getHost(), printer);
             return ExitCode.DONE;
         }
     }
@@ -151,6 +159,7 @@ public final class HostCommand extends CommandGroup {
                 printer.line("");
                 printer.print(SettingsText.table(response, printer));
             }
+            printHelperHint(response.getHost(), printer);
             return ExitCode.DONE;
         }
     }

@@ -31,6 +31,9 @@ public final class AssignmentText {
             table.addTexts("ROUTES", RouteText.of(assignment.getRoutesList()));
         }
         table.addTexts("RULE", Wording.word(assignment.getRule()));
+        if (assignment.getHostOpensResource()) {
+            table.addTexts("OPENED-BY", "the host; the client must not send an alternate shell");
+        }
         table.addTexts("DECISION", Wording.id(assignment.getDecision()));
         assignment.getWarningsList().forEach(finding -> table.addTexts("WARNING", Wording.limit(finding)));
         table.addTexts(

@@ -1,5 +1,6 @@
 package io.usher.node.cli.output;
 
+import io.usher.node.cli.output.table.SessionTable;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.BalancingMethod;
 import io.usher.proto.v1.Decision;
@@ -52,6 +53,9 @@ public final class DecisionText {
             table.addTexts("CLIENT", client(decision));
             table.addTexts("GROUPS", groups(decision));
         }
+        if (decision.hasLaunchFailure()) {
+            table.addTexts("FAILED-LAUNCH", SessionTable.failure(decision.getLaunchFailure()));
+        }
         return table;
     }
 
@@ -95,6 +99,7 @@ public final class DecisionText {
             case ERROR_REASON_SESSION_ENDING -> "the user's session there is being logged off";
             case ERROR_REASON_CLIENT_NAME_MISSING -> "hosts belong to devices, and the client did not send its name";
             case ERROR_REASON_QUEUE_FULL -> "no host could take the session, and the queue is full";
+            case ERROR_REASON_SESSION_NOT_FOUND -> "the session to return to has ended, or no longer runs the resource";
             default -> reason(decision);
         };
     }
@@ -215,6 +220,7 @@ public final class DecisionText {
             case VERDICT_USER_LIMIT -> "the user has as many sessions in its pool as are allowed";
             case VERDICT_BOUND -> "belongs to another user or device";
             case VERDICT_OCCUPIED -> "has a session of another user";
+            case VERDICT_HAS_SESSION -> "runs one session per user, and the user has one there";
             case VERDICT_REMOVED -> "was removed from the site";
             case VERDICT_UNSUITABLE -> "lacks a label that the resource requires";
             case VERDICT_UNSPECIFIED, UNRECOGNIZED -> "unknown to this version";

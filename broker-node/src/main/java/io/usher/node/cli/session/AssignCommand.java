@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "  usher assign --user alice desktop --ticket-file ticket.txt",
             "  usher assign --user alice desktop --rdp desktop.rdp",
             "  usher assign --user alice desktop --wait 5m",
-            "  usher assign --user alice desktop --prelaunch"
+            "  usher assign --user alice desktop --prelaunch",
+            "  usher assign --user alice writer --session s-41-0"
         })
 public final class AssignCommand extends RepeatableCommand {
     @Parameters(paramLabel = "RESOURCE", converter = NameConverter.Resource.class, description = "The resource.")
@@ -87,6 +88,19 @@ public final class AssignCommand extends RepeatableCommand {
                     + " the user's next launch uses it.")
     private boolean prelaunch;
 
+    @Option(
+            names = "--session",
+            paramLabel = "SESSION",
+            converter = NameConverter.Session.class,
+            description = "Return to this session and bring the resource to the front. Starts nothing; fails if the"
+                    + " session has ended or no longer runs the resource.")
+    private Optional<String> session = Optional.empty();
+
+    @Option(
+            names = "--reconnect",
+            description = "With --session: leave its windows as they are, even if the resource has been closed.")
+    private boolean reconnect;
+
     @Override
     public OutputFormat usualFormat() {
         return OutputFormat.TABLE;
@@ -126,6 +140,8 @@ public final class AssignCommand extends RepeatableCommand {
                 .setClientOs(client.operatingSystem())
                 .setGateway(client.gateway())
                 .setPrelaunch(prelaunch)
+                .setSession(session.orElse(""))
+                .setReconnect(reconnect)
                 .addAllFormats(formats());
         wait.map(Duration::toMillis).map(Durations::fromMillis).ifPresent(request::setMaxWait);
         return request.build();

@@ -8,10 +8,12 @@ import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.option.UserConverter;
+import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.DecisionText;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.output.table.SessionTable;
 import io.usher.proto.v1.Decision;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
@@ -21,6 +23,8 @@ import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListDecisionsResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -68,7 +72,9 @@ public final class ExplainCommand extends ReadCommand {
                     spec().commandLine(),
                     "name a session or a decision, or give --user for the latest decision about a user");
         }
-        String name = subject.name.orElseGet(() -> latest(broker, subject.user.orElseThrow()));
+        List<Decision> ofUser =
+                subject.user.map(user -> decisionsAbout(broker, user)).orElse(List.of());
+        String name = subject.name.orElseGet(() -> ofUser.get(ofUser.size() - 1).getName());
         ExplainDecisionResponse response = broker.call(
                 DecisionServiceGrpc.getExplainDecisionMethod(),
                 ExplainDecisionRequest.newBuilder()
@@ -76,23 +82,41 @@ public final class ExplainCommand extends ReadCommand {
                         .setConsistency(consistency())
                         .build());
         if (printer.isForPeople()) {
-            printer.line(DecisionText.sentence(response.getDecision()));
-            next(response.getDecision()).ifPresent(advice -> printer.line("What to do: " + advice));
-            printer.line("");
-            DecisionText.print(response.getDecision(), printer);
-            String host = response.getDecision().getChosenHost();
-            if (!host.isEmpty() && isAgentless(broker, host)) {
-                printer.line("");
-                printer.line(
-                        Wording.id(host) + " has no agent: its sessions are an estimate from the connections that a"
-                                + " gateway passed on, and its load is unknown.");
-            }
+            print(broker, printer, response.getDecision());
+            printEarlierFailure(printer, ofUser);
         } else if (printer.format() == OutputFormat.NAME) {
             printer.line(response.getDecision().getName());
         } else {
             printer.message(response);
         }
         return ExitCode.DONE;
+    }
+
+    private void print(BrokerClient broker, Printer printer, Decision decision) {
+        printer.line(DecisionText.sentence(decision));
+        next(decision).ifPresent(advice -> printer.line("What to do: " + advice));
+        printer.line("");
+        DecisionText.print(decision, printer);
+        String host = decision.getChosenHost();
+        if (!host.isEmpty() && isAgentless(broker, host)) {
+            printer.line("");
+            printer.line(Wording.id(host) + " has no agent: its sessions are an estimate from the connections that a"
+                    + " gateway passed on, and its load is unknown.");
+        }
+    }
+
+    /** The user may have reconnected or opened something else since the failure that they call about. */
+    private static void printEarlierFailure(Printer printer, List<Decision> decisions) {
+        decisions.stream()
+                .filter(Decision::hasLaunchFailure)
+                .reduce((earlier, later) -> later)
+                .filter(failed -> !failed.equals(decisions.get(decisions.size() - 1)))
+                .ifPresent(failed -> {
+                    printer.line("");
+                    printer.line("Earlier, on " + Wording.id(failed.getChosenHost()) + ": "
+                            + Cell.of(SessionTable.failure(failed.getLaunchFailure()))
+                                    .text());
+                });
     }
 
     private boolean isAgentless(BrokerClient broker, String host) {
@@ -111,8 +135,12 @@ public final class ExplainCommand extends ReadCommand {
         }
     }
 
-    /** What to do for a user who got no session. */
+    /** What to do for a user who got no session, or whose application did not start. */
     private static Optional<String> next(Decision decision) {
+        if (decision.hasLaunchFailure()) {
+            return Optional.of("the launch failed, see FAILED-LAUNCH; compare the command in 'usher resource get "
+                    + Wording.id(decision.getResource()) + "' with what is installed on the host");
+        }
         if (!decision.getChosenHost().isEmpty()) {
             return Optional.empty();
         }
@@ -134,24 +162,25 @@ public final class ExplainCommand extends ReadCommand {
         };
     }
 
-    private String latest(BrokerClient broker, String user) {
+    /** At least one, in order of time. */
+    private List<Decision> decisionsAbout(BrokerClient broker, String user) {
         ListDecisionsRequest.Builder request = ListDecisionsRequest.newBuilder()
                 .setUser(user)
                 .setPageSize(PAGE)
                 .setConsistency(consistency());
-        while (true) {
+        List<Decision> decisions = new ArrayList<>();
+        do {
             ListDecisionsResponse page = broker.call(DecisionServiceGrpc.getListDecisionsMethod(), request.build());
-            if (!page.getNextPageToken().isEmpty()) {
-                request.setPageToken(page.getNextPageToken());
-            } else if (page.getDecisionsCount() > 0) {
-                return page.getDecisions(page.getDecisionsCount() - 1).getName();
-            } else {
-                throw new CommandFailedException(
-                        ExitCode.NOT_FOUND,
-                        "cannot explain",
-                        "no decision about user " + user + " is kept",
-                        "see 'usher decision list', or ask 'usher what-if --user " + user + " --resource RESOURCE'");
-            }
+            decisions.addAll(page.getDecisionsList());
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+        if (decisions.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "cannot explain",
+                    "no decision about user " + user + " is kept",
+                    "see 'usher decision list', or ask 'usher what-if --user " + user + " --resource RESOURCE'");
         }
+        return decisions;
     }
 }

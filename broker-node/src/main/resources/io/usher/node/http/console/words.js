@@ -59,6 +59,7 @@ export const WORDS = {
     "VERDICT_BOUND": "bound to another owner",
     "VERDICT_OCCUPIED": "in use by another user",
     "VERDICT_REMOVED": "removed from the site",
+    "VERDICT_HAS_SESSION": "already running the user's session",
     "VERDICT_UNSUITABLE": "without a required label"
   },
   "BalancingMethod": {

@@ -318,8 +318,9 @@ final class Samples {
                         DecisionRule.PLACED,
                         List.of(new LimitFinding(
                                 LimitKind.USERS_OF_RESOURCE, 2, 3, OverLimitPolicy.WARN_USER_AND_START)),
-                        ModelSamples.ROUTES),
-                new Answer.Redeemed(SESSION, ModelSamples.USER),
+                        ModelSamples.ROUTES,
+                        false),
+                new Answer.Redeemed(SESSION, ModelSamples.USER, Optional.empty()),
                 new Answer.InventoryTaken(
                         ModelSamples.at(960, 5),
                         List.of(

@@ -10,6 +10,7 @@ import io.usher.proto.v1.Load;
 import io.usher.proto.v1.LogonControl;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Hosts in tables. */
@@ -49,6 +50,7 @@ public final class HostTable {
                         Column.wide(
                                 "DISCONNECTED",
                                 host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
+                        Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
                         Column.wide("ETAG", Host::getEtag),
                         Column.wide("DESCRIPTION", Host::getDescription)));
     }
@@ -60,6 +62,18 @@ public final class HostTable {
             default -> Cell.Tone.NORMAL;
         };
         return new Cell(Wording.state(host.getState()), tone);
+    }
+
+    /** Why a host with an agent has no session helper, and how it gets one. */
+    public static Optional<String> helperHint(Host host) {
+        if (host.getSessionHelper() || !host.getAgentlessAddress().isEmpty()) {
+            return Optional.empty();
+        }
+        String problem = host.getSessionHelperProblem();
+        return Optional.of(
+                problem.isEmpty()
+                        ? "No session helper. Published applications on an xrdp host need it: upgrade the usher package there and run 'usher host setup'. The site must be at feature level 4."
+                        : "No session helper: " + Cell.of(problem).text());
     }
 
     private static Cell logon(Host host) {

@@ -3,6 +3,7 @@ package io.usher.node.cli.output.table;
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Wording;
+import io.usher.proto.v1.LaunchFailure;
 import io.usher.proto.v1.Session;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class SessionTable {
                         Column.of("NAME", session -> Wording.id(session.getName())),
                         Column.of("USER", Session::getUser),
                         Column.of("RESOURCE", session -> Wording.id(session.getResource())),
-                        Column.wide("FURTHER", SessionTable::further),
+                        Column.of("RUNNING", session -> ids(session.getRunningResourcesList())),
+                        Column.wide("FURTHER", session -> ids(session.getFurtherResourcesList())),
                         Column.wide("POOL", session -> Wording.id(session.getPool())),
                         Column.of("HOST", session -> Wording.id(session.getHost())),
                         Column.toned("STATE", SessionTable::state),
@@ -32,7 +34,10 @@ public final class SessionTable {
                         Column.wide("HOST-KEY", Session::getHostKey),
                         Column.wide("FENCE", Session::getFence),
                         Column.wide("REVISION", session -> Long.toString(session.getRevision())),
-                        Column.wide("REQUEST-ID", Session::getRequestId)));
+                        Column.wide("REQUEST-ID", Session::getRequestId),
+                        Column.wide(
+                                "FAILED-LAUNCH",
+                                session -> session.hasLaunchFailure() ? failure(session.getLaunchFailure()) : "")));
     }
 
     public static Cell state(Session session) {
@@ -45,8 +50,15 @@ public final class SessionTable {
         return new Cell(Wording.state(session.getState()), tone);
     }
 
-    private static String further(Session session) {
-        return session.getFurtherResourcesList().stream().map(Wording::id).collect(Collectors.joining(","));
+    /** A failed launch in one line. It contains text of the user, so it must be printed as a {@link Cell}. */
+    public static String failure(LaunchFailure failure) {
+        return Wording.id(failure.getResource()) + " could not be started at " + Wording.time(failure.getFailTime())
+                + (failure.hasExitCode() ? ", exit code " + failure.getExitCode() : "")
+                + (failure.getError().isEmpty() ? "" : ": " + failure.getError());
+    }
+
+    private static String ids(List<String> names) {
+        return names.stream().map(Wording::id).collect(Collectors.joining(","));
     }
 
     private static String client(Session session) {

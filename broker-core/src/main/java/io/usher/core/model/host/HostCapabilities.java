@@ -1,0 +1,25 @@
+package io.usher.core.model.host;
+
+import io.usher.core.model.Identifier;
+import java.util.Optional;
+
+/**
+ * How a host runs sessions, as its agent reports it.
+ *
+ * @param oneSessionPerUser whether it returns a user to their existing session instead of starting a second one
+ * @param sessionHelper whether its sessions run the session helper, which opens resources and reports them
+ * @param sessionHelperProblem why it has no session helper, at most {@value #MAX_PROBLEM} characters
+ */
+public record HostCapabilities(
+        boolean oneSessionPerUser, boolean sessionHelper, Optional<String> sessionHelperProblem) {
+
+    /** Maximum length of the problem in characters. */
+    public static final int MAX_PROBLEM = 256;
+
+    /** A host whose agent reports none of these. */
+    public static final HostCapabilities NONE = new HostCapabilities(false, false, Optional.empty());
+
+    public HostCapabilities {
+        sessionHelperProblem.ifPresent(text -> Identifier.requireText("session helper problem", text, MAX_PROBLEM));
+    }
+}

@@ -1,0 +1,22 @@
+package io.usher.core.model.session;
+
+import io.usher.core.model.Identifier;
+import io.usher.core.model.resource.ResourceId;
+import java.util.OptionalInt;
+
+/**
+ * A resource that could not be started, as the session helper reports it.
+ *
+ * @param fence identity of the ticket
+ * @param exitCode empty if the command was not run or has not exited
+ * @param error the last line on standard error, or another cause; at most {@value #MAX_ERROR} characters
+ */
+public record FailedLaunch(Fence fence, ResourceId resource, OptionalInt exitCode, String error) {
+
+    /** Maximum length of the error in characters. */
+    public static final int MAX_ERROR = 256;
+
+    public FailedLaunch {
+        Identifier.requireText("error of a launch", error, MAX_ERROR);
+    }
+}
