@@ -90,6 +90,10 @@ class HelperTest(DisplayTest):
         self.set_desktop(self.script("desktop", "echo $$ >desktop.pid; exec openbox"))
         self.states = []
 
+    def tearDown(self):
+        log = self.home / ".usher-session.log"
+        self.assertNotIn("Traceback", log.read_text() if log.exists() else "")
+
     def set_desktop(self, path, user_desktop=""):
         self.configuration.write_text(f"other=1\ndesktop={path}\nuser-desktop={user_desktop}\n")
 

@@ -182,6 +182,16 @@ class ApplicationsTest(unittest.TestCase):
         self.wait(START_TIMEOUT)
         self.expect(running=["ledger"])
 
+    def test_a_gap_after_a_slow_login_is_not_a_close(self):
+        self.launch("ledger")
+        login = self.open(10, "ledger", fixed_size=True)
+        self.wait(START_TIMEOUT)
+        self.close(login)
+        self.wait(LOADING_DELAY - 1)
+        self.expect(running=["ledger"])
+        self.wait(1)
+        self.expect()
+
     def test_an_application_that_exits_is_not_taken_to_be_loading(self):
         self.close(self.start("editor", 10))
         self.exit("editor", 0)

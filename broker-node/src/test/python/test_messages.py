@@ -24,7 +24,7 @@ class ShowMessageTest(DisplayTest):
             encoding="utf-8", timeout=TIMEOUT)
 
     def test_appears_on_top_without_taking_the_keyboard_in_the_c_locale(self):
-        self.spawn(["openbox"], stderr=subprocess.DEVNULL)
+        self.spawn(["openbox"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         until(lambda: self.run_tool("wmctrl", "-m"), "openbox runs")
         self.spawn(["xterm"], stderr=subprocess.DEVNULL)
         terminal = self.window("xterm")

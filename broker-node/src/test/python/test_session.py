@@ -41,6 +41,13 @@ class ApplicationSessionTest(HelperTest):
         self.assertEqual([], self.await_state(handled="1")["starting"])
         self.assertEqual("run\nrun\n", self.read("editor.runs") + self.read("ledger.runs"))
 
+    def test_a_window_of_fixed_size_and_without_a_pid_runs_and_is_not_maximized(self):
+        self.start()
+        limits = " ".join(f"-xrm '*{limit}: 200'" for limit in ("minWidth", "maxWidth", "minHeight", "maxHeight"))
+        self.launch("1", "login", f"xmessage -name login {limits} text")
+        self.await_state(running=["login"])
+        until(lambda: "MAXIMIZED" not in self.window_state(self.window("login")), "the window is restored")
+
     def test_ignores_garbage(self):
         self.start()
         request = b'{"type":"none","launch":"too-long"}\n'
@@ -61,6 +68,7 @@ class ApplicationSessionTest(HelperTest):
         self.connection.settimeout(TIMEOUT)
         self.run_tool("wmctrl", "-i", "-c", message)
         self.assertEqual([], self.await_end())
+        self.assertIn("ledger did not start (exit code 137): no licence", self.read(".usher-session.log"))
 
     def test_a_launch_that_meets_the_end_is_neither_acknowledged_nor_run(self):
         # It ignores SIGTERM, so the helper takes seconds to end after it has decided to.

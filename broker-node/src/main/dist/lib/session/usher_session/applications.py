@@ -16,8 +16,8 @@ from .protocol import MAX_IDS, Failure, Request
 # The time for the first window. Until it is over, guesses can be corrected.
 START_TIMEOUT = 60.0
 # The broker frees the licence for good, so an application counts as closed only after this long without a window.
-CLOSE_DELAY = 3.0
-# The same just after the start, while the command still runs: the window may have been a splash screen or a login.
+CLOSE_DELAY = 4.0
+# The same while the command still runs, if the window may have been a splash screen or a login dialog.
 LOADING_DELAY = 20.0
 # A program that opens at most this long before its launcher closes takes the launcher's place.
 HANDOVER_TIME = 5.0
@@ -161,7 +161,7 @@ class Applications:
         user = closed.user()
         if user is None or self._entries_of(user):
             return
-        user.may_be_loading = user.is_new(now) and self._sibling_of(closed.window) is None
+        user.may_be_loading = (user.is_new(now) or closed.window.fixed_size) and self._sibling_of(closed.window) is None
         for entry in self._entries.values():
             if entry.window.marked == user.request.resource and now - entry.opened_at <= HANDOVER_TIME:
                 entry.owner = entry.owner or user
@@ -193,7 +193,7 @@ class Applications:
             return _Entry(window, now, marked if window.names == marked.names else None)
         if sibling:
             owner = sibling.user()
-        elif marked and (marked.phase is Phase.RUNNING or marked.names in ((), window.names)):
+        elif marked and (marked.phase is Phase.RUNNING or marked.is_new(now) or marked.names in ((), window.names)):
             owner = marked
         else:
             owner = None

@@ -13,7 +13,7 @@ from .events import Callback, Events, in_background
 from .processes import output_of
 
 _LIST = "_NET_CLIENT_LIST"
-_PROPERTIES = ("WM_STATE", "WM_CLASS", "WM_TRANSIENT_FOR", "_NET_WM_PID", "_NET_WM_WINDOW_TYPE")
+_PROPERTIES = ("WM_STATE", "WM_CLASS", "WM_NORMAL_HINTS", "WM_TRANSIENT_FOR", "_NET_WM_PID", "_NET_WM_WINDOW_TYPE")
 _IGNORED_TYPES = re.compile(r"_TYPE_(DESKTOP|DOCK|NOTIFICATION|TOOLTIP)\b")
 
 
@@ -28,6 +28,7 @@ class Window:
     # For a dialog, the id of its main window.
     parent: Optional[int] = None
     splash: bool = False
+    fixed_size: bool = False
     # Panels, the desktop's background and messages.
     ignored: bool = False
 
@@ -94,11 +95,19 @@ class WindowWatcher:
 
     def _list_changed(self, listed: list[int]) -> None:
         for window in listed:
-            # An id that comes back may be that of a new window.
             if window not in self._listed and (properties := _properties_of(window)):
-                self._windows[window] = _describe(window, properties)
+                self._add(_describe(window, properties))
         self._listed = set(listed)
         self.recheck()
+
+    def _add(self, window: Window) -> None:
+        # After a change of window manager it is the same window, even if its names have changed since it opened.
+        if window.id in self._windows and self._windows[window.id].pid == window.pid:
+            return
+        self._windows[window.id] = window
+        if window.fixed_size and not window.ignored:
+            # openbox "maximizes" such a window by moving it from the center to the top left corner.
+            output_of(["wmctrl", "-i", "-r", hex(window.id), "-b", "remove,maximized_vert,maximized_horz"])
 
 
 def _properties_of(window: int) -> dict[str, str]:
@@ -112,6 +121,7 @@ def _describe(window: int, properties: dict[str, str]) -> Window:
     parent = re.search(r"0x[0-9a-f]+", properties.get("WM_TRANSIENT_FOR", ""))
     names = tuple(re.findall(r'"([^"]+)"', properties.get("WM_CLASS", "").lower()))
     types = properties.get("_NET_WM_WINDOW_TYPE", "")
+    limits = re.findall(r"imum size: (\d+ by \d+)", properties.get("WM_NORMAL_HINTS", ""))
     variables = variables_of(int(pid[1])) if pid else {}
     is_message = variables.get(MARKER) == MESSAGE_MARK or "usher-message" in names
     return Window(
@@ -121,4 +131,5 @@ def _describe(window: int, properties: dict[str, str]) -> Window:
         marked=marked_resource(variables),
         parent=int(parent[0], 16) if parent else None,
         splash="_TYPE_SPLASH" in types,
+        fixed_size=len(limits) == 2 and limits[0] == limits[1],
         ignored=is_message or _IGNORED_TYPES.search(types) is not None)

@@ -113,7 +113,8 @@ class Environments:
         reader, writer = os.pipe()
         self._bus = subprocess.Popen(
             ["dbus-daemon", "--session", "--nofork", f"--print-address={writer}"], pass_fds=[writer],
-            env=profile.variables, umask=profile.umask, stdin=subprocess.DEVNULL)
+            env=profile.variables, umask=profile.umask,
+            stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(writer)
         with open(reader, "rb") as pipe:
             readable, _, _ = select.select([pipe], [], [], COMMAND_TIMEOUT)

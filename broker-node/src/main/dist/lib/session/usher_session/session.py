@@ -56,9 +56,7 @@ class Session:
                 signal.signal(number, _on_signal)
             self._agent.start()
             while True:
-                deadline = self._next_deadline()
-                self._events.run_next(None if deadline is None else max(0.0, deadline - time.monotonic()))
-                self._advance()
+                self._step()
         finally:
             # First, so that the agent keeps any launch that is not acknowledged for the user's next session.
             self._agent.close()
@@ -67,6 +65,16 @@ class Session:
             self._messages.close()
             self._workspace.close()
             self._watcher.close()
+
+    def _step(self) -> None:
+        try:
+            deadline = self._next_deadline()
+            self._events.run_next(None if deadline is None else max(0.0, deadline - time.monotonic()))
+            self._advance()
+        except (OSError, RuntimeError):
+            # The user is out of processes, threads or files. Exiting would end the session with its unsaved work.
+            logging.exception("out of system resources")
+            time.sleep(RECHECK_INTERVAL)
 
     def _handle(self, request: Request) -> None:
         self._last_request_at = time.monotonic()
