@@ -9,7 +9,7 @@ Requires: (java-17-headless or java-21-headless or java-25-headless or java-head
 Requires: bash, coreutils, grep, sed
 Requires(pre): shadow-utils
 Recommends: bash-completion, openssl
-Suggests: xrdp, iproute
+Suggests: xrdp, iproute, xprop, python3, openbox, tint2, wmctrl, zenity
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no
 
@@ -51,6 +51,7 @@ if [ -d /run/systemd/system ]; then
     done
   fi
 fi
+/usr/lib/usher/lib/session-helper-hook installed
 
 # Runs at the end of this package's own installation, and whenever a JDK is installed: each needs its own archive.
 %transfiletriggerin -- /usr/lib/jvm
@@ -60,6 +61,7 @@ fi
 
 %preun
 if [ "$1" -eq 0 ]; then
+  /usr/lib/usher/lib/session-helper-hook removing || exit 1
   if [ -d /run/systemd/system ]; then
     systemctl disable --now usher-broker.service usher-agent.service usher-gateway.service
   fi

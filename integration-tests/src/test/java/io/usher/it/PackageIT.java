@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageIT {
     private static final String BASH = "usr/share/bash-completion/completions/usher";
     private static final String ZSH = "usr/share/zsh/vendor-completions";
+    private static final String HOOK = "usr/lib/usher/lib/session-helper-hook";
     private static final String UNITS = "usr/lib/systemd/system";
 
     /** Has the function that the script gives bash answer as bash would, for the words behind the script. */
@@ -85,6 +86,47 @@ class PackageIT {
         assertThat(run("find", session.toString(), "-perm", "644", "-printf", "%P\\n")
                         .lines())
                 .contains("__main__.py", "usher_session/session.py", "tint2rc", "themes/Usher/openbox-3/themerc");
+    }
+
+    @Test
+    void changesXrdpOnlyWhenItIsRemoved() throws Exception {
+        Path host = folder.resolve("host");
+        String before = "[Globals]\nDefaultWindowManager=startwm.sh\n[Security]\nAllowRootLogin=true\n";
+        Path sesman = Files.createDirectories(host.resolve("etc/xrdp")).resolve("sesman.ini");
+        Files.writeString(sesman, before);
+        String hook = tree.resolve(HOOK).toString();
+        assertThat(run(hook, "installed", host.toString())).as("on a broker").isEmpty();
+        assertThat(run(hook, "removing", host.toString())).as("on a broker").isEmpty();
+
+        Files.writeString(Files.createDirectories(host.resolve("etc/usher")).resolve("agent.yaml"), """
+                host: {id: h1, pool: office, endpoint: 'h1.example:3389'}
+                brokers: ['127.0.0.1:7400']
+                door: {listen: '0.0.0.0:3389'}
+                """);
+        assertThat(run(hook, "installed", host.toString())).contains("run 'usher host setup'");
+        assertThat(sesman).hasContent(before);
+
+        run(tree.resolve("usr/bin/usher").toString(), "host", "setup", "--root", host.toString());
+        assertThat(run(hook, "installed", host.toString())).isEmpty();
+        assertThat(sesman).content().contains("=" + tree.toRealPath() + "/usr/lib/usher/lib/session/usher-session\n");
+
+        Files.writeString(sesman, Files.readString(sesman).replace("AllowRootLogin=true", "AllowRootLogin=false"));
+        run(hook, "removing", host.toString());
+        assertThat(sesman).hasContent(before.replace("AllowRootLogin=true", "AllowRootLogin=false"));
+        assertThat(sesman.resolveSibling("usher-session.conf")).doesNotExist();
+    }
+
+    @Test
+    void callsTheHookAndOnlySuggestsXPrograms() throws Exception {
+        String deb = made(".deb").toString();
+        assertThat(run("dpkg-deb", "--info", deb, "postinst")).contains("/" + HOOK + " installed");
+        assertThat(run("dpkg-deb", "--info", deb, "prerm")).contains("= remove ]; then\n  /" + HOOK + " removing");
+        assertThat(run("dpkg-deb", "--field", deb, "Suggests")).contains("openbox", "tint2", "wmctrl", "gxmessage");
+        assertThat(run("dpkg-deb", "--field", deb, "Depends", "Recommends")).doesNotContain("openbox", "x11", "xrdp");
+
+        assumeTrue(isThere("rpmbuild"), "there is no rpmbuild");
+        assertThat(run("rpm", "--query", "--scripts", "--package", made(".rpm").toString()))
+                .contains("/" + HOOK + " installed", "-eq 0 ]; then\n  /" + HOOK + " removing");
     }
 
     @Test

@@ -132,6 +132,7 @@ class CommandTranscriptTest {
         return text.replace(folder.toString(), FOLDER)
                 .replaceAll(broker.address() + "|" + broker.neighbours(), "127.0.0.1:40000")
                 .replaceAll("expose_authtok .*/", "expose_authtok /usr/lib/usher/lib/")
+                .replaceAll("=/\\S+/session/usher-session", "=/usr/lib/usher/lib/session/usher-session")
                 .replaceAll("[0-9a-f]{64}", "(digest)")
                 .replaceAll("[A-Za-z0-9+/]{43}=", "(digest)")
                 .replaceAll("usher_signin_[A-Za-z0-9_-]{43}", "(token)")

@@ -135,6 +135,7 @@ class CompletenessTest {
             "site create",
             "broker join",
             "host join",
+            "host setup",
             "host leave",
             "config sample",
             "config check",

@@ -1,14 +1,11 @@
 package io.usher.node.agent.session;
 
+import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads {@code sesman.ini}, the configuration of xrdp's session manager. */
 public final class SesmanFile {
@@ -16,7 +13,6 @@ public final class SesmanFile {
     public static final Path DEFAULT = Path.of("/etc/xrdp/sesman.ini");
 
     private static final long MAX_BYTES = 1 << 20;
-    private static final Pattern SECTION = Pattern.compile("\\[(.*)]");
 
     private SesmanFile() {}
 
@@ -30,18 +26,6 @@ public final class SesmanFile {
 
     /** Returns the settings of a section, by key in lower case. The last one of a key counts, as for xrdp. */
     public static Map<String, String> section(String text, String name) {
-        Map<String, String> settings = new TreeMap<>();
-        boolean isWithin = false;
-        for (String line : text.lines().map(String::strip).toList()) {
-            Matcher section = SECTION.matcher(line);
-            int equals = line.indexOf('=');
-            if (section.matches()) {
-                isWithin = section.group(1).equalsIgnoreCase(name);
-            } else if (isWithin && equals > 0 && !line.startsWith(";") && !line.startsWith("#")) {
-                String key = line.substring(0, equals).strip().toLowerCase(Locale.ROOT);
-                settings.put(key, line.substring(equals + 1).strip());
-            }
-        }
-        return settings;
+        return XrdpSettings.parse(text).section(name);
     }
 }

@@ -19,6 +19,7 @@ import io.usher.node.cli.output.SettingsText;
 import io.usher.node.cli.output.table.HostTable;
 import io.usher.node.cli.setup.HostJoinCommand;
 import io.usher.node.cli.setup.HostLeaveCommand;
+import io.usher.node.cli.setup.HostSetupCommand;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.DeleteHostRequest;
 import io.usher.proto.v1.DescribeHostRequest;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Parameters;
             HostCommand.Reboot.class,
             HostCommand.Remove.class,
             HostJoinCommand.class,
+            HostSetupCommand.class,
             HostLeaveCommand.class
         })
 public final class HostCommand extends CommandGroup {

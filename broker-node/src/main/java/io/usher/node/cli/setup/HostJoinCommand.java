@@ -9,6 +9,7 @@ import io.usher.node.enrollment.EnrollmentClient.Newcomer;
 import io.usher.node.enrollment.JoinTokenText;
 import io.usher.proto.v1.JoinToken.Purpose;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,24 +50,28 @@ public final class HostJoinCommand extends JoinCommand {
                                 token.site(),
                                 config.brokers(),
                                 Optional.of(config.host().pool()))));
-        XrdpFiles xrdp = new XrdpFiles(folders, programs());
-        return new SetupPlan(List.of(
-                new JoinSite(folders, Service.AGENT, token, new Newcomer(id, List.of(), pool), written),
-                xrdp.moveAway(),
-                XrdpPamFile.of(folders).addRule(),
-                new StartService(
-                        new MachineService(Service.AGENT, folders, programs()),
-                        "the site knows this host",
-                        new OwnHostEntry(folders)::missing)));
+        List<SetupStep> steps = new ArrayList<>();
+        steps.add(new JoinSite(folders, Service.AGENT, token, new Newcomer(id, List.of(), pool), written));
+        // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
+        steps.addAll(SesmanFiles.of(folders, programs()).install());
+        steps.add(new XrdpFiles(folders, programs()).moveAway());
+        steps.add(XrdpPamFile.of(folders).addRule());
+        steps.add(new StartService(
+                new MachineService(Service.AGENT, folders, programs()),
+                "the site knows this host",
+                new OwnHostEntry(folders)::missing));
+        return new SetupPlan(steps);
     }
 
     @Override
     void finish(PrintWriter out) {
+        String joined = PresentConfiguration.ofAgent(folders())
+                .map(config -> config.host().pool())
+                .orElse("POOL");
         out.println();
-        out.println("Users of the site get desktops here as soon as one is published:");
-        out.println("  usher resource create desktop --pool "
-                + PresentConfiguration.ofAgent(folders())
-                        .map(config -> config.host().pool())
-                        .orElse("POOL"));
+        out.println("The host is ready. To publish a desktop or an application:");
+        out.println("  usher resource create desktop --pool " + joined);
+        out.println(HostSetupCommand.publishApplication(joined));
+        new HelperPackages(programs()).report(out);
     }
 }

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,13 +37,16 @@ public final class HostLeaveCommand extends SetupCommand {
                     "run the command on the host itself; 'usher host remove' removes one that is lost");
         }
         OwnHostEntry host = new OwnHostEntry(folders());
-        return new SetupPlan(List.of(
-                new StoppedService(new MachineService(Service.AGENT, folders(), programs())),
+        List<SetupStep> steps = new ArrayList<>();
+        steps.add(new StoppedService(new MachineService(Service.AGENT, folders(), programs())));
+        steps.addAll(SesmanFiles.of(folders(), programs()).uninstall());
+        steps.addAll(List.of(
                 new XrdpFiles(folders(), programs()).moveBack(),
                 XrdpPamFile.of(folders()).removeRule(),
                 new RemovedHost(host),
                 new SetAside(configuration),
                 new SetAside(folders().certificates(Service.AGENT))));
+        return new SetupPlan(steps);
     }
 
     @Override

@@ -94,7 +94,8 @@ public final class SiteCreateCommand extends SetupCommand {
         out.println();
         out.println("On two more machines, so that the site goes on without any one of them:");
         out.println("  usher broker join " + token(of(Purpose.PURPOSE_BROKER)) + portal.sharedOptions());
-        out.println("On each machine with desktops:");
+        out.println("On each machine with desktops or applications:");
+        out.println("  " + HelperPackages.INSTALL_COMMAND);
         out.println("  usher host join " + token(of(Purpose.PURPOSE_HOST)) + " --pool " + host);
         out.println("On your own machine, to administer the site as " + administrator() + ":");
         out.println("  usher login "

@@ -61,6 +61,13 @@ record SystemdUnit(String name, SystemPrograms programs) {
         }
     }
 
+    /** Sends SIGHUP to its main process, if it runs. Its other processes would end on that signal. */
+    void hangUp() {
+        if ("active".equals(state().get("ActiveState"))) {
+            programs.run("systemctl", "kill", "--kill-who=main", "--signal=HUP", name);
+        }
+    }
+
     /** Stops it for good. */
     void disable() {
         programs.run("systemctl", "disable", "--now", name);

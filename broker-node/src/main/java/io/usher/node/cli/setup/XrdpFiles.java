@@ -1,11 +1,13 @@
 package io.usher.node.cli.setup;
 
+import static io.usher.node.files.XrdpSettings.GLOBALS;
+
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +67,8 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
         return mayReadKey()
                 && (!unit().isManaged(folders.root()) || unit().isRunningWith(settings()))
                 && BEHIND_AGENT.entrySet().stream()
-                        .allMatch(wanted -> present.get(wanted.getKey()).equals(Optional.of(wanted.getValue())));
+                        .allMatch(
+                                wanted -> present.get(GLOBALS, wanted.getKey()).equals(Optional.of(wanted.getValue())));
     }
 
     private void putBehindAgent() {
@@ -74,7 +77,7 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
             write(copy(), moved);
         }
         for (Map.Entry<String, String> wanted : new TreeMap<>(BEHIND_AGENT).entrySet()) {
-            moved = moved.with(wanted.getKey(), Optional.of(wanted.getValue()));
+            moved = moved.with(GLOBALS, wanted.getKey(), Optional.of(wanted.getValue()));
         }
         write(settings(), moved);
         if (!mayReadKey()) {
@@ -101,15 +104,11 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
                 XrdpSettings before = read(copy());
                 XrdpSettings back = read(settings());
                 for (String key : new TreeMap<>(BEHIND_AGENT).keySet()) {
-                    back = back.with(key, before.get(key));
+                    back = back.with(GLOBALS, key, before.get(GLOBALS, key));
                 }
                 write(settings(), back);
                 restart();
-                try {
-                    Files.delete(copy());
-                } catch (IOException e) {
-                    throw WrittenConfiguration.failed(copy(), e);
-                }
+                SystemFiles.delete(copy());
             }
         };
     }
@@ -120,7 +119,8 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
                     ExitCode.CONFLICT,
                     "this machine has no xrdp, which makes the desktops",
                     settings() + " does not exist",
-                    "install it with a desktop, as with 'apt install xrdp xfce4', and run the command again");
+                    "install it with a desktop, as with '" + HelperPackages.INSTALL_COMMAND
+                            + "', and run the command again");
         }
     }
 
@@ -156,22 +156,10 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     }
 
     private static XrdpSettings read(Path file) {
-        try {
-            return XrdpSettings.parse(Files.readString(file));
-        } catch (IOException e) {
-            throw WrittenConfiguration.failed(file, e);
-        }
+        return XrdpSettings.parse(SystemFiles.read(file));
     }
 
-    /** With the permissions that the file had. */
     private void write(Path file, XrdpSettings content) {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        try {
-            Files.copy(settings(), next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-            Files.writeString(next, content.text());
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw WrittenConfiguration.failed(file, e);
-        }
+        SystemFiles.write(file, content.text(), settings());
     }
 }

@@ -1,12 +1,8 @@
 package io.usher.node.cli.setup;
 
 import io.usher.node.agent.logon.PamRule;
-import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,22 +13,9 @@ import java.util.List;
  */
 record XrdpPamFile(MachineFolders folders, Path program) {
 
-    /** Commands start from this jar where the installation has it, one folder below all others. */
-    private static final String MERGED_JAR = "commands/usher.jar";
-
-    /** With the program of the installation that is running, which lies in its folder {@code lib}. */
+    /** With the program of the installation that is running. */
     static XrdpPamFile of(MachineFolders folders) {
-        try {
-            Path jar = Path.of(XrdpPamFile.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            String program = jar.endsWith(MERGED_JAR) ? "../" + PamRule.PROGRAM : PamRule.PROGRAM;
-            return new XrdpPamFile(folders, jar.resolveSibling(program).normalize());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the class path consists of files", e);
-        }
+        return new XrdpPamFile(folders, InstalledFiles.inLib(PamRule.PROGRAM));
     }
 
     private Path file() {
@@ -43,7 +26,7 @@ record XrdpPamFile(MachineFolders folders, Path program) {
     SetupStep addRule() {
         return new Change(
                 "let xrdp accept one-time passwords of the agent, for users of a portal: first rule in " + file(),
-                List.of(PamRule.of(program)));
+                List.of(SystemFiles.encode(PamRule.of(program))));
     }
 
     /** Leaves the other rules as they are. */
@@ -69,35 +52,28 @@ record XrdpPamFile(MachineFolders folders, Path program) {
 
         @Override
         public List<String> details() {
-            return Files.exists(file()) ? rules : List.of();
+            return Files.exists(file())
+                    ? rules.stream().map(SystemFiles::decode).toList()
+                    : List.of();
         }
 
         @Override
         public boolean isDone() {
-            try {
-                return !Files.exists(file()) || wanted().equals(Files.readAllLines(file()));
-            } catch (IOException e) {
-                throw WrittenConfiguration.failed(file(), e);
-            }
+            return !Files.exists(file()) || wanted().equals(present());
         }
 
-        /** Replaces the file in one step, since users log on meanwhile. */
         @Override
         public void run() {
-            try {
-                Path real = file().toRealPath();
-                Path next = real.resolveSibling(real.getFileName() + ".new");
-                Files.copy(real, next, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-                Files.write(next, wanted(), StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-                Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException e) {
-                throw WrittenConfiguration.failed(file(), e);
-            }
+            SystemFiles.write(file(), String.join("\n", wanted()) + "\n", file());
+        }
+
+        private List<String> present() {
+            return SystemFiles.read(file()).lines().toList();
         }
 
         /** A rule that an administrator has moved stays in its place. */
-        private List<String> wanted() throws IOException {
-            List<String> lines = new ArrayList<>(Files.readAllLines(file()));
+        private List<String> wanted() {
+            List<String> lines = new ArrayList<>(present());
             lines.removeIf(line -> PamRule.programOf(line).isPresent() && !rules.contains(line));
             if (!lines.containsAll(rules)) {
                 lines.addAll(!lines.isEmpty() && lines.get(0).startsWith("#%PAM") ? 1 : 0, rules);

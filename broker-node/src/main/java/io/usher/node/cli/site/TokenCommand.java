@@ -17,6 +17,7 @@ import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.JoinTokenTable;
+import io.usher.node.cli.setup.HelperPackages;
 import io.usher.proto.v1.CreateJoinTokenResponse;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.GrantRoleRequest;
@@ -27,6 +28,7 @@ import io.usher.proto.v1.ListJoinTokensResponse;
 import io.usher.proto.v1.RevokeJoinTokenRequest;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleServiceGrpc;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +125,13 @@ public final class TokenCommand extends CommandGroup {
                             .setIdentity("cn:" + user.orElseThrow())
                             .build()));
             print(made.response(), made.text(), printer);
+            if (purpose == Purpose.PURPOSE_HOST && printer.isForPeople() && !isDryRun()) {
+                PrintWriter err = spec().commandLine().getErr();
+                err.println("On each host, as root:");
+                err.println("  " + HelperPackages.INSTALL_COMMAND);
+                err.println("  usher host join TOKEN" + (pool.isPresent() ? "" : " --pool POOL"));
+                err.flush();
+            }
             return ExitCode.DONE;
         }
 

@@ -89,7 +89,7 @@ class XrdpFilesTest {
 
         assertThatThrownBy(files().moveAway()::check)
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("apt install xrdp");
+                .hasMessageContaining("apt install ./usher.deb xrdp");
     }
 
     private Path settings() {
