@@ -15,8 +15,10 @@ import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentNotices;
+import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.agent.LogonGrpc;
+import io.usher.node.api.application.ApplicationGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
@@ -70,6 +72,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
@@ -130,7 +133,8 @@ final class BrokerServices {
                 cluster,
                 new SignInGrpc(calls, door),
                 enrollment(calls),
-                logons(calls, notices),
+                new LogonGrpc(calls, allAgents(calls, notices)),
+                new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
         SiteServices services = new SiteServices(
                 new SiteId(parts.config().siteId()),
@@ -158,16 +162,14 @@ final class BrokerServices {
         }
     }
 
-    private LogonGrpc logons(Calls calls, AgentNotices notices) {
+    private Supplier<List<BrokerAgents>> allAgents(Calls calls, AgentNotices notices) {
         LocalAgents local = new LocalAgents(calls, notices);
-        return new LogonGrpc(
-                calls,
-                () -> Stream.concat(
-                                Stream.of(local),
-                                parts.replication().members().all().stream()
-                                        .filter(peer -> !peer.id().equals(self()))
-                                        .map(peer -> new QuestionLink(peer, parts.channels())))
-                        .toList());
+        return () -> Stream.concat(
+                        Stream.of(local),
+                        parts.replication().members().all().stream()
+                                .filter(peer -> !peer.id().equals(self()))
+                                .map(peer -> new QuestionLink(peer, parts.channels())))
+                .toList();
     }
 
     private AgentGrpc agents(Calls calls, AgentNotices notices) {

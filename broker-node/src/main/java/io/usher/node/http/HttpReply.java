@@ -37,7 +37,7 @@ record HttpReply(int status, String type, ByteString content, Map<String, String
             "cache-control",
             "no-store",
             "content-security-policy",
-            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+            "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
             "x-content-type-options",
             "nosniff");
 

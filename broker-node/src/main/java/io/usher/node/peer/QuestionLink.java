@@ -1,5 +1,6 @@
 package io.usher.node.peer;
 
+import com.google.protobuf.util.Durations;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.UserName;
@@ -12,6 +13,9 @@ import io.usher.proto.internal.v1.FindPasswordHostsRequest;
 import io.usher.proto.internal.v1.FindPasswordHostsResponse;
 import io.usher.proto.internal.v1.QuestionServiceGrpc;
 import io.usher.proto.internal.v1.QuestionServiceGrpc.QuestionServiceFutureStub;
+import io.usher.proto.internal.v1.SurveyAgentsRequest;
+import io.usher.proto.internal.v1.SurveyAgentsResponse;
+import io.usher.proto.v1.ApplicationQuestion;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
 import java.time.Duration;
@@ -59,6 +63,24 @@ public record QuestionLink(Peer broker, PeerChannels channels) implements Broker
                         () -> stub(BrokerAgents.timeLimit(question).plus(WAY)).askAgent(request))
                 .exceptionally(failure -> instead(failure, AskAgentResponse.getDefaultInstance()))
                 .thenApply(response -> response.hasAnswer() ? Optional.of(response.getAnswer()) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<List<SurveyReply>> survey(
+            List<HostId> hosts, ApplicationQuestion question, Duration timeout) {
+        SurveyAgentsRequest request = SurveyAgentsRequest.newBuilder()
+                .addAllHosts(hosts.stream().map(HostId::value).toList())
+                .setQuestion(question)
+                .setTimeout(Durations.fromNanos(timeout.toNanos()))
+                .build();
+        return GrpcPeerLink.shared(() -> stub(timeout.plus(WAY)).surveyAgents(request))
+                .exceptionally(failure -> instead(failure, SurveyAgentsResponse.getDefaultInstance()))
+                .thenApply(response -> response.getRepliesList().stream()
+                        .map(reply -> new SurveyReply(
+                                new HostId(reply.getHost()),
+                                reply.hasAnswer() ? Optional.of(reply.getAnswer()) : Optional.empty(),
+                                reply.getSessionHelperProblem()))
+                        .toList());
     }
 
     private QuestionServiceFutureStub stub(Duration time) {

@@ -1,15 +1,20 @@
 package io.usher.node.peer;
 
+import com.google.protobuf.util.Durations;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.BrokerAgents.PasswordHosts;
+import io.usher.node.api.agent.BrokerAgents.SurveyReply;
 import io.usher.proto.internal.v1.AskAgentRequest;
 import io.usher.proto.internal.v1.AskAgentResponse;
 import io.usher.proto.internal.v1.FindPasswordHostsRequest;
 import io.usher.proto.internal.v1.FindPasswordHostsResponse;
 import io.usher.proto.internal.v1.QuestionServiceGrpc;
+import io.usher.proto.internal.v1.SurveyAgentsRequest;
+import io.usher.proto.internal.v1.SurveyAgentsResponse;
+import java.time.Duration;
 
 /** Lets other brokers ask the agents whose streams end here. */
 public final class QuestionService extends QuestionServiceGrpc.QuestionServiceImplBase {
@@ -47,5 +52,26 @@ public final class QuestionService extends QuestionServiceGrpc.QuestionServiceIm
                                 AskAgentResponse.newBuilder().setAnswer(told).build())
                         .orElse(AskAgentResponse.getDefaultInstance()))
                 .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
+    }
+
+    @Override
+    public void surveyAgents(SurveyAgentsRequest request, StreamObserver<SurveyAgentsResponse> observer) {
+        agents.survey(
+                        request.getHostsList().stream().map(HostId::new).toList(),
+                        request.getQuestion(),
+                        Duration.ofNanos(Durations.toNanos(request.getTimeout())))
+                .thenApply(replies -> SurveyAgentsResponse.newBuilder()
+                        .addAllReplies(
+                                replies.stream().map(QuestionService::toReply).toList())
+                        .build())
+                .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
+    }
+
+    private static SurveyAgentsResponse.Reply toReply(SurveyReply found) {
+        SurveyAgentsResponse.Reply.Builder reply = SurveyAgentsResponse.Reply.newBuilder()
+                .setHost(found.host().value())
+                .setSessionHelperProblem(found.helperProblem());
+        found.answer().ifPresent(reply::setAnswer);
+        return reply.build();
     }
 }

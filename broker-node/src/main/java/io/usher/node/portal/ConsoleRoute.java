@@ -10,6 +10,7 @@ import io.usher.node.gateway.BrokerCalls;
 import io.usher.node.http.ErrorText;
 import io.usher.node.http.MessageJson;
 import io.usher.proto.v1.ActionServiceGrpc;
+import io.usher.proto.v1.ApplicationServiceGrpc;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.BindingServiceGrpc;
 import io.usher.proto.v1.BrokerServiceGrpc;
@@ -52,6 +53,7 @@ record ConsoleRoute(BrokerCalls brokers, SignInCookies cookies) implements Handl
                             EnrollmentServiceGrpc.getRevokeJoinTokenMethod()),
                     Stream.of(
                                     ActionServiceGrpc.getServiceDescriptor(),
+                                    ApplicationServiceGrpc.getServiceDescriptor(),
                                     AuditServiceGrpc.getServiceDescriptor(),
                                     BindingServiceGrpc.getServiceDescriptor(),
                                     BrokerServiceGrpc.getServiceDescriptor(),

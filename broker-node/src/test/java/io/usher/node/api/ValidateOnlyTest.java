@@ -62,6 +62,7 @@ class ValidateOnlyTest {
             Map.entry("Replay", "it changes nothing"),
             Map.entry("CreateSignIn", "it changes no setting, and is over after a day"),
             Map.entry("DeleteSignIn", "it cannot be refused"),
+            Map.entry("CheckApplication", "it changes nothing"),
             Map.entry("CheckPassword", "it changes nothing"),
             Map.entry("PrepareLogon", "nothing of it enters the log"));
 

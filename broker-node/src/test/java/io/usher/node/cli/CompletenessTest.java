@@ -6,8 +6,12 @@ import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import io.usher.proto.v1.AgentServiceGrpc;
 import io.usher.proto.v1.BrokerStatus;
+import io.usher.proto.v1.CreateResourceRequest;
+import io.usher.proto.v1.CreateResourceResponse;
 import io.usher.proto.v1.GetClusterStatusResponse;
+import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListFoldersResponse;
+import io.usher.proto.v1.ListInstalledApplicationsResponse;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
@@ -62,6 +66,7 @@ class CompletenessTest {
             "pool update p --method round-robin",
             "pool delete p --yes",
             "resource create r --kind desktop --pool p",
+            "resource create r --pool p --application a",
             "resource get r",
             "resource list",
             "resource list --for-user u --why",
@@ -98,6 +103,7 @@ class CompletenessTest {
             "queue watch q-1-0",
             "queue cancel q-1-0 --yes",
             "pool usage",
+            "pool applications p",
             "pool drain p",
             "pool enable p",
             "pool disable p",
@@ -174,6 +180,7 @@ class CompletenessTest {
                                     BrokerStatus.newBuilder().setBroker("b1").setApiAddress(broker.address()))
                             .build());
             broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
+            answerForAnApplication(broker);
             for (String command : COMMANDS) {
                 Run run = Run.against(broker, command.split(" "));
                 assertThat(run.code()).as(command + ": " + run.err()).isNotEqualTo(ExitCode.USAGE);
@@ -182,6 +189,22 @@ class CompletenessTest {
             assertThat(broker.asked().stream().map(FakeBroker.Asked::method).collect(Collectors.toSet()))
                     .containsExactlyInAnyOrderElementsOf(methods);
         }
+    }
+
+    /** The icon and the check are asked for only after these have succeeded. */
+    private static void answerForAnApplication(FakeBroker broker) {
+        broker.answer(
+                "ListInstalledApplications",
+                ListInstalledApplicationsResponse.newBuilder()
+                        .addApplications(
+                                InstalledApplication.newBuilder().setId("a").setIconHost("hosts/h"))
+                        .build());
+        broker.answer(
+                "CreateResource",
+                CreateResourceRequest.class,
+                request -> CreateResourceResponse.newBuilder()
+                        .setResource(request.getResource())
+                        .build());
     }
 
     @Test

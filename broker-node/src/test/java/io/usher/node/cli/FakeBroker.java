@@ -22,6 +22,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.usher.node.wire.SiteHeader;
 import io.usher.proto.v1.ActionServiceGrpc;
+import io.usher.proto.v1.ApplicationServiceGrpc;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.BindingServiceGrpc;
@@ -60,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeBroker implements AutoCloseable {
     static final List<ServiceDescriptor> SERVICES = List.of(
             ActionServiceGrpc.getServiceDescriptor(),
+            ApplicationServiceGrpc.getServiceDescriptor(),
             AuditServiceGrpc.getServiceDescriptor(),
             BindingServiceGrpc.getServiceDescriptor(),
             SignInServiceGrpc.getServiceDescriptor(),

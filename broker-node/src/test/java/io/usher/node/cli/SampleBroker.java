@@ -29,6 +29,7 @@ import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.FakeControl;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
+import io.usher.node.api.SampleApplications;
 import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SiteGrpc;
@@ -145,6 +146,7 @@ final class SampleBroker implements AutoCloseable {
                         cluster(neighbours()),
                         SampleAuthority.service(calls),
                         SampleSignIns.service(calls),
+                        SampleApplications.service(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, waiting),
                         whatIf,

@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.usher.proto.v1.ActionServiceOuterClass;
+import io.usher.proto.v1.ApplicationServiceOuterClass;
 import io.usher.proto.v1.AuditServiceOuterClass;
 import io.usher.proto.v1.BrokerServiceOuterClass;
 import io.usher.proto.v1.ClusterServiceOuterClass;
@@ -49,6 +50,7 @@ class ConsoleContractTest {
 
     private static final List<FileDescriptor> SERVICES = List.of(
             ActionServiceOuterClass.getDescriptor(),
+            ApplicationServiceOuterClass.getDescriptor(),
             AuditServiceOuterClass.getDescriptor(),
             BrokerServiceOuterClass.getDescriptor(),
             ClusterServiceOuterClass.getDescriptor(),

@@ -1,6 +1,6 @@
 package io.usher.node.agent.catalog;
 
-import io.usher.node.process.ShellWords;
+import io.usher.node.files.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.usher.node.agent.catalog;
 
-import io.usher.node.process.ShellWords;
+import io.usher.node.files.ShellWords;
 import io.usher.proto.v1.ApplicationAnswer.Entry;
 import java.io.IOException;
 import java.nio.file.Path;

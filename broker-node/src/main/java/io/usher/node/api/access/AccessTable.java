@@ -5,6 +5,7 @@ import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.usher.core.model.security.Role;
 import io.usher.proto.v1.ActionServiceGrpc;
 import io.usher.proto.v1.AgentServiceGrpc;
+import io.usher.proto.v1.ApplicationServiceGrpc;
 import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.BackupServiceGrpc;
@@ -140,6 +141,8 @@ public final class AccessTable {
         rows(ResourceServiceGrpc.SERVICE_NAME, READERS, "GetResource", "ListResources");
         rows(ResourceServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateResource", "UpdateResource", "DeleteResource");
         rows(ResourceServiceGrpc.SERVICE_NAME, CALLERS, "ListUserResources");
+        rows(ApplicationServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ListInstalledApplications", "GetApplicationIcon");
+        rows(ApplicationServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CheckApplication");
         rows(NotificationServiceGrpc.SERVICE_NAME, READERS, "ListNotificationRules", "ListNotifications");
         rows(NotificationServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetNotificationRule", "DeleteNotificationRule");
         rows(ScheduleServiceGrpc.SERVICE_NAME, READERS, "GetSchedule", "ListSchedules");

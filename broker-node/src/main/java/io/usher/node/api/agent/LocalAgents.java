@@ -12,15 +12,19 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
+import io.usher.proto.v1.ApplicationQuestion;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 
 /** The agents whose streams end at this broker. Thread-safe. */
 public final class LocalAgents implements BrokerAgents {
@@ -92,5 +96,20 @@ public final class LocalAgents implements BrokerAgents {
         return streams.questionsTo(host)
                 .map(agent -> agent.ask(question).thenApply(Optional::of))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    @Override
+    public CompletionStage<List<SurveyReply>> survey(
+            List<HostId> hosts, ApplicationQuestion question, Duration timeout) {
+        Queue<SurveyReply> replies = new ConcurrentLinkedQueue<>();
+        CompletableFuture<?>[] asked = hosts.stream()
+                .flatMap(host -> streams.questionsTo(host).map(agent -> agent.survey(host, question)).stream())
+                .map(reply ->
+                        reply.thenAccept(found -> found.ifPresent(replies::add)).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(asked)
+                .thenApply(all -> true)
+                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .thenApply(isComplete -> List.copyOf(replies));
     }
 }

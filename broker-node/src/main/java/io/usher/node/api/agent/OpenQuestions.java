@@ -1,9 +1,13 @@
 package io.usher.node.api.agent;
 
 import com.google.protobuf.util.Durations;
+import io.usher.core.model.host.HostId;
+import io.usher.node.api.agent.BrokerAgents.SurveyReply;
+import io.usher.proto.v1.ApplicationQuestion;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
+import io.usher.proto.v1.ConnectRequest.Register;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.ConnectResponse.Question;
 import java.util.Map;
@@ -22,14 +26,18 @@ final class OpenQuestions {
     /** Of each kind, so that a slow PAM does not keep users from their desktops. */
     static final int MOST = 32;
 
+    private static final int MAX_ANSWER_BYTES = 64 << 10;
+    /** For questions that go to every host of a pool, whose answers have to fit into one message together. */
+    private static final int MAX_BRIEF_ANSWER_BYTES = 64;
+
     private final Consumer<ConnectResponse> send;
     private final Map<Long, CompletableFuture<Answer>> open = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
     private final Semaphore passwords = new Semaphore(MOST);
     private final Semaphore logons = new Semaphore(MOST);
+    private final Semaphore applications = new Semaphore(MOST);
 
-    private volatile boolean checksPasswords;
-    private volatile boolean preparesLogons;
+    private volatile Register registration = Register.getDefaultInstance();
     private volatile boolean isEnded;
     private volatile long heardAt;
     private volatile long leaseNanos;
@@ -42,8 +50,7 @@ final class OpenQuestions {
     void heard(ConnectRequest message) {
         heardAt = System.nanoTime();
         if (message.hasRegister()) {
-            checksPasswords = message.getRegister().getChecksPasswords();
-            preparesLogons = message.getRegister().getPreparesLogons();
+            registration = message.getRegister();
         } else if (message.hasAnswer()) {
             Optional.ofNullable(open.get(message.getAnswer().getId()))
                     .ifPresent(waiting -> waiting.complete(message.getAnswer()));
@@ -61,15 +68,40 @@ final class OpenQuestions {
     }
 
     boolean checksPasswords() {
-        return checksPasswords;
+        return registration.getChecksPasswords();
+    }
+
+    /** Asks about applications; empty if the agent gives no usable answer. */
+    CompletionStage<Optional<SurveyReply>> survey(HostId host, ApplicationQuestion question) {
+        Register known = registration;
+        // Of the older agents, only simulated ones prepare no logons.
+        boolean isOutdated = !known.hasListsApplications() && known.getPreparesLogons();
+        String problem = isOutdated ? "its agent is of an older release" : known.getSessionHelperProblem();
+        if (!known.getListsApplications()) {
+            return CompletableFuture.completedFuture(Optional.of(new SurveyReply(host, Optional.empty(), problem)));
+        }
+        int maxBytes = question.hasListFrom() || question.hasIconOf() ? MAX_ANSWER_BYTES : MAX_BRIEF_ANSWER_BYTES;
+        return ask(Question.newBuilder().setApplications(question).build())
+                .thenApply(answer -> Optional.of(answer)
+                        .filter(found -> found.getOutcome() == Outcome.OUTCOME_DONE)
+                        .map(Answer::getApplications)
+                        .filter(found -> found.getSerializedSize() <= maxBytes)
+                        .map(found -> new SurveyReply(host, Optional.of(found), problem)));
     }
 
     CompletionStage<Answer> ask(Question question) {
-        if (!(question.hasCheckPassword() ? checksPasswords : preparesLogons)) {
+        return switch (question.getQuestionCase()) {
+            case CHECK_PASSWORD -> ask(question, registration.getChecksPasswords(), passwords);
+            case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
+            case PREPARE_LOGON, QUESTION_NOT_SET -> ask(question, registration.getPreparesLogons(), logons);
+        };
+    }
+
+    private CompletionStage<Answer> ask(Question question, boolean isSupported, Semaphore room) {
+        if (!isSupported) {
             return CompletableFuture.completedFuture(
                     failure(Outcome.OUTCOME_IMPOSSIBLE, "its agent is simulated, or of an old release"));
         }
-        Semaphore room = question.hasCheckPassword() ? passwords : logons;
         if (!room.tryAcquire()) {
             return CompletableFuture.completedFuture(
                     failure(Outcome.OUTCOME_TRY_AGAIN, MOST + " questions are waiting for its agent"));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Maps labels and zones. Their limits are those of the core's own records. */
-final class LabelMapping {
+public final class LabelMapping {
 
     private LabelMapping() {}
 
@@ -52,7 +52,8 @@ final class LabelMapping {
         });
     }
 
-    private static List<Label> read(List<io.usher.proto.v1.Label> labels) {
+    /** Reads labels; throws {@link IllegalArgumentException} for a malformed one. */
+    public static List<Label> read(List<io.usher.proto.v1.Label> labels) {
         return labels.stream()
                 .map(label -> new Label(label.getKey(), label.getValue()))
                 .toList();

@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
             PoolCommand.Get.class,
             PoolCommand.ListAll.class,
             PoolUsageCommand.class,
+            PoolApplicationsCommand.class,
             PoolCommand.Update.class,
             PoolLogons.Drain.class,
             PoolLogons.Enable.class,

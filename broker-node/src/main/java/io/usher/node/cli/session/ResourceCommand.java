@@ -23,6 +23,7 @@ import io.usher.proto.v1.CreateResourceResponse;
 import io.usher.proto.v1.DeleteResourceRequest;
 import io.usher.proto.v1.GetResourceRequest;
 import io.usher.proto.v1.GetResourceResponse;
+import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListResourcesRequest;
 import io.usher.proto.v1.ListResourcesResponse;
 import io.usher.proto.v1.ListUserResourcesRequest;
@@ -155,7 +156,8 @@ public final class ResourceCommand extends CommandGroup {
             description = "Publish a desktop or an application.",
             footer = {
                 "  usher resource create desktop --pool office",
-                "  usher resource create writer --kind application --pool office --command-line 'lowriter'",
+                "  usher resource create writer --pool office --application libreoffice-writer",
+                "  usher resource create ledger --pool office --command-line '/opt/ledger/start'",
                 "  usher resource create cad --kind desktop --pool office --require-label gpu=yes"
             })
     static final class Create extends ChangeCommand {
@@ -171,21 +173,27 @@ public final class ResourceCommand extends CommandGroup {
                 converter = WordConverter.Kind.class,
                 completionCandidates = WordConverter.Kind.class,
                 description = "Kind of the resource: ${COMPLETION-CANDIDATES}. It cannot be changed later. Default:"
-                        + " application with --command-line, otherwise desktop.")
+                        + " application with --application or --command-line, otherwise desktop.")
         private Optional<Resource.Kind> given = Optional.empty();
+
+        @Option(
+                names = "--application",
+                paramLabel = "ID|NAME",
+                description = "An installed application, as 'usher pool applications' lists it. Provides the defaults"
+                        + " for --command-line, --display-name and --icon.")
+        private Optional<String> application = Optional.empty();
 
         @Mixin
         private Settings settings;
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
-            Resource.Kind kind = given.orElse(
-                    settings.hasCommandLine() ? Resource.Kind.KIND_APPLICATION : Resource.Kind.KIND_DESKTOP);
-            if (kind == Resource.Kind.KIND_APPLICATION && !settings.hasCommandLine()) {
-                throw new ParameterException(
-                        spec().commandLine(), "an application needs a command line; set it with --command-line");
-            }
-            Resource.Builder resource = Resource.newBuilder().setKind(kind);
+            Resource.Builder resource = Resource.newBuilder().setKind(kind());
+            InstalledApplications installed = new InstalledApplications(broker, this::printNote);
+            Optional<InstalledApplication> chosen = application.map(wanted -> installed.find(wanted, settings.pools));
+            chosen.ifPresent(found -> resource.setCommandLine(found.getCommandLine())
+                    .setDisplayName(found.getDisplayName())
+                    .setIcon(settings.icon.orElseGet(() -> installed.icon(found))));
             settings.fill(resource);
             CreateResourceResponse response = broker.call(
                     ResourceServiceGrpc.getCreateResourceMethod(),
@@ -194,7 +202,26 @@ public final class ResourceCommand extends CommandGroup {
                             .setResource(resource)
                             .build());
             printer.one(response, response.getResource(), ResourceTable.view());
+            installed.check(
+                    response.getResource(),
+                    chosen.filter(found -> !settings.hasCommandLine())
+                            .map(InstalledApplication::getId)
+                            .orElse(""));
             return ExitCode.DONE;
+        }
+
+        private Resource.Kind kind() {
+            boolean hasCommand = application.isPresent() || settings.hasCommandLine();
+            Resource.Kind kind = given.orElse(hasCommand ? Resource.Kind.KIND_APPLICATION : Resource.Kind.KIND_DESKTOP);
+            if (kind == Resource.Kind.KIND_APPLICATION && !hasCommand) {
+                throw new ParameterException(
+                        spec().commandLine(), "an application needs --application or --command-line");
+            }
+            if (application.isPresent() && (kind != Resource.Kind.KIND_APPLICATION || settings.pools.isEmpty())) {
+                throw new ParameterException(
+                        spec().commandLine(), "--application needs --pool, and cannot be used with --kind desktop");
+            }
+            return kind;
         }
     }
 
@@ -322,6 +349,7 @@ public final class ResourceCommand extends CommandGroup {
                     ResourceServiceGrpc.getUpdateResourceMethod(),
                     request.setResource(resource).build());
             printer.one(response, response.getResource(), ResourceTable.view());
+            new InstalledApplications(broker, this::printNote).check(response.getResource(), "");
             return ExitCode.DONE;
         }
     }

@@ -1,4 +1,4 @@
-package io.usher.node.process;
+package io.usher.node.files;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,66 @@
+package io.usher.node.api.application;
+
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.node.replication.Deadline;
+import io.usher.proto.v1.ApplicationQuestion;
+import io.usher.proto.v1.CheckApplicationResponse;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Finds the hosts on which an application would not start, or not open as it should.
+ *
+ * @param program what hosts look for; empty for nothing
+ * @param application id of a .desktop file that they need as well; empty for none
+ */
+record ApplicationCheck(String program, String application) {
+
+    CompletionStage<CheckApplicationResponse.Builder> run(HostSurvey survey, List<Host> hosts, Deadline deadline) {
+        ApplicationQuestion question = ApplicationQuestion.newBuilder()
+                .setCheck(ApplicationQuestion.Check.newBuilder()
+                        .setProgram(program)
+                        .setApplication(application))
+                .build();
+        return survey.askAll(hosts, question, deadline).thenApply(this::findings);
+    }
+
+    private CheckApplicationResponse.Builder findings(HostSurvey.Result result) {
+        List<HostId> missing = result.answers().entrySet().stream()
+                .filter(answer -> !answer.getValue().getInstalled())
+                .map(Map.Entry::getKey)
+                .toList();
+        CheckApplicationResponse.Builder response = CheckApplicationResponse.newBuilder()
+                .setProgram(program)
+                .setAnsweredHostCount(result.answers().size())
+                .setMissingHosts(HostSamples.of(missing))
+                .setUnansweredHosts(HostSamples.of(result.unanswered()))
+                .setUnsupportedHosts(HostSamples.of(result.unsupported()))
+                .setHostsWithoutHelper(HostSamples.of(result.helperProblems().keySet()));
+        String subject = application.isEmpty() ? program : application;
+        if (!subject.isEmpty() && !missing.isEmpty()) {
+            response.addWarnings("\"" + subject + "\" is not installed on " + HostSamples.describe(missing)
+                    + ". Users who are sent there cannot start it.");
+        }
+        if (!result.helperProblems().isEmpty()) {
+            response.addWarnings(withoutHelper(result.helperProblems()));
+        }
+        if (!result.unanswered().isEmpty()) {
+            response.addWarnings("Could not check " + HostSamples.describe(result.unanswered()) + ": no answer.");
+        }
+        return response;
+    }
+
+    private static String withoutHelper(Map<HostId, String> problems) {
+        Map.Entry<HostId, String> first = Collections.min(
+                problems.entrySet(),
+                Comparator.comparing(problem -> problem.getKey().value()));
+        return "No session helper on " + HostSamples.describe(problems.keySet())
+                + ". Without it, an application has no window manager, and a user who already has a session gets that"
+                + " session instead. On xrdp hosts, run 'usher host setup'. Cause on " + first.getKey() + ": "
+                + first.getValue().replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+    }
+}
