@@ -46,7 +46,10 @@ start_session_host() {
     mount --bind "$directory/etc/$file" "/etc/$file"
   done
   mount --bind "$directory/log" /var/log
-  mkdir -p /run/xrdp /run/usher-agent
+  mkdir -p /run/xrdp /run/usher-agent /run/usher-sessions /run/usher-lab
+  # Users run the session helper, and cannot reach a source tree that lies below a private folder.
+  mount --bind -o ro "$source_tree/broker-node/target/usher" /run/usher-lab
+  mount -t tmpfs -o mode=755,size=1m tmpfs /run/usher-sessions
   mount -t tmpfs -o mode=700,size=8m tmpfs /run/usher-agent
   mount -t tmpfs -o mode=755,size=16m tmpfs /run/xrdp
   mkdir -m 3777 /run/xrdp/sockdir

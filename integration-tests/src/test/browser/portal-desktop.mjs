@@ -122,13 +122,16 @@ async function otherWays(browser) {
     await page.getByText("You are signed out.").waitFor();
   });
   await step("carol signs in with the directory, and opens an application of her nested group", async () => {
+    // This host has no session helper, so the application is the alternate shell of a session of its own.
+    usher("host", "drain", "h1");
+    usher("host", "enable", "h2");
     usher("pool", "update", "desktops", "--one-session-per-user=false");
     usher("resource", "create", "shell", "--kind=application", "--pool=desktops", "--display-name=Terminal",
       "--command-line=/bin/sh /etc/xrdp/card.sh", "--rule=staff: allow; group=staff", "--default-rule=deny");
     const page = await visit(browser, portal);
     await signIn(page, "carol", site.passwords.carol);
     await open(page, "Terminal");
-    assert.equal(await run(page, "carol", "echo $(id -un) $(pgrep -cu carol openbox)"), "carol 0");
+    assert.equal(await run(page, "carol", "echo $(id -un) $(hostname) $(pgrep -cu carol openbox)"), "carol h2 0");
   });
 }
 

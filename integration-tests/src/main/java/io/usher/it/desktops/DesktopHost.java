@@ -22,6 +22,9 @@ public final class DesktopHost implements AutoCloseable {
     /** Port of xrdp on the host's loopback address. */
     public static final int SESSION_PORT = 3390;
 
+    /** Where every user of a host can read the installation of Usher; see {@code desktop-machine.sh}. */
+    static final String INSTALLATION = "/run/usher-lab";
+
     private final String name;
     private final String address;
     private final HostFiles files;

@@ -66,7 +66,7 @@ public final class DesktopLab implements AutoCloseable {
         }
     }
 
-    /** Adds a session host and waits until its xrdp listens. */
+    /** Adds a session host with the session helper, and waits until its xrdp listens. */
     public DesktopHost addHost(String name) {
         return addHost(name, files -> {});
     }
@@ -78,6 +78,7 @@ public final class DesktopLab implements AutoCloseable {
         HostFiles files =
                 HostFiles.create(home, users, DesktopHost.SESSION_PORT, COLOURS.get((number - 1) % COLOURS.size()));
         files.takeOneTimePasswords(sourceTree);
+        files.useSessionHelper();
         setUp.accept(files);
         LabMachine machine = LabMachine.start(sourceTree, "host", name, home, files.log("machine.out"));
         DesktopHost host = new DesktopHost(name, NETWORK + (10 + number), files, machine);
@@ -109,6 +110,18 @@ public final class DesktopLab implements AutoCloseable {
     /** Returns the words that run the command behind them in the network of the client machine. */
     List<String> intoClientNetwork() {
         return client.intoItsNetwork();
+    }
+
+    /** Returns the words that run the command behind them on the client's screen, in this machine's network. */
+    List<String> ontoClientScreen() {
+        List<String> words = new ArrayList<>(client.intoAllButItsNetwork());
+        words.addAll(List.of("env", "DISPLAY=" + DISPLAY, "HOME=" + clientHome()));
+        return words;
+    }
+
+    /** Returns a folder that the client machine shares with this one. */
+    Path clientHome() {
+        return directory.resolve("client");
     }
 
     /** Runs a command on the client machine, and returns what it printed. */

@@ -49,6 +49,24 @@ final class DesktopSite {
         usher.run("resource", "create", RESOURCE, "--kind=desktop", "--pool=" + POOL);
     }
 
+    /** Publishes a text editor, a calculator and a terminal in the pool of the desktop. */
+    void publishApplications() {
+        publishApplication("editor", "Text editor", "mousepad", "document");
+        publishApplication("calc", "Calculator", "galculator", "spreadsheet");
+        publishApplication("term", "Terminal", "xterm -fa Monospace -fs 12", "terminal");
+    }
+
+    private void publishApplication(String id, String name, String command, String icon) {
+        usher.run(
+                "resource",
+                "create",
+                id,
+                "--pool=" + POOL,
+                "--display-name=" + name,
+                "--command-line=" + command,
+                "--icon=" + icon);
+    }
+
     /** Starts the agent of a host, on that host. */
     OsProcess startAgent(DesktopHost host) {
         brokers.forEach(broker -> host.reachLoopback(broker.port()));
@@ -72,7 +90,12 @@ final class DesktopSite {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
-        return host.start("agent", List.of(home.resolve("bin/usher").toString(), "agent", "--config", file.toString()));
+        return host.start("agent", agentCommand(host));
+    }
+
+    /** Returns the command line of a host's agent. Its configuration exists once the agent has been started. */
+    static List<String> agentCommand(DesktopHost host) {
+        return List.of(DesktopHost.INSTALLATION + "/bin/usher", "agent", "--config=" + host.log("agent.yaml"));
     }
 
     /** Starts a gateway on a host whose agent runs, and returns its address for clients. */

@@ -115,6 +115,7 @@ public final class DesktopStory {
     String openPortal(DesktopPortals portals) {
         hosts.forEach(portals::reach);
         site.furnishPortal(alice);
+        site.publishApplications();
         return "http://127.0.0.1:" + portals.start("portal", "", "").port() + "/";
     }
 

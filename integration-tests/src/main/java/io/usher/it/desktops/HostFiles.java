@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -63,6 +64,24 @@ final class HostFiles {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot change " + rules, e);
         }
+    }
+
+    /** Has xrdp start the session helper in place of the desktop, as after {@code usher host join}. */
+    void useSessionHelper() {
+        set("sesman.ini", "DefaultWindowManager", DesktopHost.INSTALLATION + "/lib/session/usher-session");
+        set("sesman.ini", "EnableUserWindowManager", "false");
+        Path file = etc("xrdp").resolve("usher-session.conf");
+        try {
+            Files.writeString(file, "desktop=/etc/xrdp/startwm.sh\nuser-desktop=startwm.sh\n");
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    /** Leaves xrdp to start the desktop itself, as on a host that joined before there was a session helper. */
+    void removeSessionHelper() {
+        set("sesman.ini", "DefaultWindowManager", "/etc/xrdp/startwm.sh");
     }
 
     Path directory() {

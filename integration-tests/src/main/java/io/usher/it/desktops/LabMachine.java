@@ -87,6 +87,11 @@ final class LabMachine implements AutoCloseable {
         return List.of("nsenter", "--target", Long.toString(firstProcess), "--net", "--");
     }
 
+    /** Returns the words that run the command behind them on it, but in the network of this machine. */
+    List<String> intoAllButItsNetwork() {
+        return List.of("nsenter", "--target", Long.toString(firstProcess), "--mount", "--pid", "--ipc", "--");
+    }
+
     /** Starts a program on it. */
     OsProcess startProgram(String program, List<String> command, Path log) {
         return OsProcess.start(program + " on " + name, inside(command), log);
@@ -112,7 +117,8 @@ final class LabMachine implements AutoCloseable {
         }
     }
 
-    private List<String> inside(List<String> command) {
+    /** Returns the command line that runs a command on it. */
+    List<String> inside(List<String> command) {
         List<String> all = new ArrayList<>(List.of("nsenter", "--target", Long.toString(firstProcess), "--all", "--"));
         all.addAll(command);
         return all;

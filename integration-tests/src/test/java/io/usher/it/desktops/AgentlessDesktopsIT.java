@@ -101,6 +101,7 @@ class AgentlessDesktopsIT {
     }
 
     private static void listenOnTheNetwork(HostFiles files) {
+        files.removeSessionHelper();
         Path file = files.directory().resolve("etc/xrdp/xrdp.ini");
         try {
             Files.writeString(file, Files.readString(file).replace("port=tcp://127.0.0.1:", "port="));

@@ -46,7 +46,8 @@ class PortalIT {
     @RegisterExtension
     private final SiteExtension test = new SiteExtension();
 
-    private record Stage(TestCluster cluster, DesktopHost host, DesktopPortals portals) {}
+    private record Stage(
+            TestCluster cluster, DesktopLab lab, DesktopSite site, DesktopHost host, DesktopPortals portals) {}
 
     private Stage startSite(List<LabUser> users) {
         BrowserScript.assumeTools();
@@ -61,13 +62,24 @@ class PortalIT {
         site.awaitHost(host);
         portals.reach(host);
         site.furnishPortal(ALICE);
-        return new Stage(cluster, host, portals);
+        return new Stage(cluster, lab, site, host, portals);
+    }
+
+    /** The host takes no users until the story opens it. */
+    private static DesktopHost addHostWithoutHelper(Stage stage) {
+        DesktopHost host = stage.lab().addHost("h2", HostFiles::removeSessionHelper);
+        stage.site().startAgent(host);
+        stage.site().awaitHost(host);
+        stage.site().open(host, false);
+        stage.portals().reach(host);
+        return host;
     }
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
         Stage stage = startSite(List.of(ALICE, BOB, CAROL));
+        DesktopHost plain = addHostWithoutHelper(stage);
         TestProvider provider =
                 test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
         String signIn = waysToSignIn(provider);
@@ -75,14 +87,15 @@ class PortalIT {
         List<RunningPortal> gateways = List.of(
                 stage.portals().start("g1", tls, signIn), stage.portals().start("g2", tls, signIn));
 
-        LOG.info(
-                "\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts(stage, gateways)));
+        Map<String, Object> facts = new TreeMap<>(facts(stage, gateways));
+        facts.put("homes", List.of(homes(stage.host()), homes(plain)));
+
+        LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts));
 
         assertThat(provider.signOuts()).isEqualTo(1);
         assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log("")))
                 .isEmpty();
-        assertThat(filesWith(CAROL.password(), test.folder(), stage.host().log("")))
-                .isEmpty();
+        assertThat(filesWith(CAROL.password(), test.folder(), plain.log(""))).isEmpty();
     }
 
     /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
@@ -128,11 +141,15 @@ class PortalIT {
                         .collect(Collectors.toMap(
                                 ServerProcess::id, broker -> broker.pid().orElseThrow())),
                 "homes",
-                List.of(stage.host().log("").resolveSibling("home").toString()),
+                List.of(homes(stage.host())),
                 "passwords",
                 Map.of("alice", ALICE.password(), "carol", CAROL.password()),
                 "providerPassword",
                 PROVIDER_PASSWORD);
+    }
+
+    private static String homes(DesktopHost host) {
+        return host.log("").resolveSibling("home").toString();
     }
 
     /** Looks through the logs and stores of brokers, gateways and the host. */
