@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
 /** The desktops and applications that a person may use. Thread-safe. */
 final class Catalog {
@@ -81,24 +82,26 @@ final class Catalog {
                 });
     }
 
+    /** Older brokers do not report what runs. Their tiles are not marked, and still lead to the user's session. */
     private static JsonObject tile(UserResource resource, List<Session> sessions) {
-        boolean isRunning = sessions.stream()
+        Optional<Session> running = sessions.stream()
                 .filter(session -> RUNNING.contains(session.getState()))
-                .anyMatch(session -> session.getResource().equals(resource.getResource())
-                        || session.getFurtherResourcesList().contains(resource.getResource()));
+                .filter(session -> session.getRunningResourcesList().contains(resource.getResource()))
+                .findFirst();
         JsonObject tile = JsonObject.of(
                 "id",
                 id(resource),
                 "name",
                 name(resource),
                 "kind",
-                resource.getKind() == Resource.Kind.KIND_APPLICATION ? "application" : "desktop",
+                kind(resource),
                 "icon",
                 resource.getIcon(),
                 "folders",
                 new JsonArray(List.copyOf(resource.getFolderPathList())),
                 "running",
-                isRunning);
+                running.isPresent());
+        running.ifPresent(session -> tile.put("session", session.getName()));
         return resource.getState() == Resource.State.STATE_MAINTENANCE
                 ? tile.put("maintenance", resource.getMaintenanceMessage())
                 : tile;
@@ -108,7 +111,16 @@ final class Catalog {
         return resource.getDisplayName().isEmpty() ? id(resource) : resource.getDisplayName();
     }
 
+    static String kind(UserResource resource) {
+        return resource.getKind() == Resource.Kind.KIND_APPLICATION ? "application" : "desktop";
+    }
+
+    /** Returns the id in the name {@code resources/{resource}}. */
+    static String id(String resource) {
+        return resource.substring(resource.indexOf('/') + 1);
+    }
+
     private static String id(UserResource resource) {
-        return resource.getResource().substring(resource.getResource().indexOf('/') + 1);
+        return id(resource.getResource());
     }
 }

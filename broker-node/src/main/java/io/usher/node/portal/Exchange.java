@@ -38,6 +38,11 @@ record Exchange(RoutingContext context) {
         return body().getValue(field) instanceof Integer number ? number : 0;
     }
 
+    /** Returns whether a field of the request's JSON object is {@code true}. */
+    boolean flag(String field) {
+        return body().getValue(field) instanceof Boolean flag && flag;
+    }
+
     private JsonObject body() {
         try {
             return Optional.ofNullable(context.body().asJsonObject())

@@ -10,7 +10,7 @@ import java.util.List;
  * An assignment on its way to the desktop's WebSocket. The browser carries it sealed, so any gateway can take it, and
  * no browser can have a gateway connect anywhere else.
  *
- * @param commandLine of an application; empty for a desktop
+ * @param commandLine the alternate shell; empty for a desktop, and for a host that opens the resource itself
  */
 record Launch(String session, String fence, String ticket, List<String> endpoints, String commandLine) {
 
@@ -20,7 +20,7 @@ record Launch(String session, String fence, String ticket, List<String> endpoint
                 assignment.getFence(),
                 assignment.getTicket(),
                 AssigningRouter.endpoints(assignment),
-                commandLine);
+                assignment.getHostOpensResource() ? "" : commandLine);
     }
 
     static Launch open(Visitor visitor, String sealed) {

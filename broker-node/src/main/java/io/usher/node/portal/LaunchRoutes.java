@@ -9,12 +9,16 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.QueueServiceGrpc;
+import io.usher.proto.v1.Session;
 import io.usher.proto.v1.UserResource;
 import io.usher.proto.v1.WatchAssignmentRequest;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** From a click on a tile to an assignment, by way of the queue if no seat is free. Thread-safe. */
@@ -44,12 +48,17 @@ final class LaunchRoutes {
 
     private Future<JsonObject> launch(Exchange exchange, Visitor visitor) {
         return catalog.resource(exchange, visitor, exchange.text("resource"))
-                .compose(resource -> assign(
-                                exchange, request(exchange, visitor, resource).setMaxWait(LONGEST_WAIT))
+                .compose(resource -> assign(exchange, waitingIfNew(request(exchange, visitor, resource)))
                         .map(answer -> answer.hasAssignment()
                                 ? launched(visitor, answer.getAssignment(), resource.getCommandLine())
                                 : queued(visitor, answer.getQueueEntry(), resource.getCommandLine()))
-                        .map(answer -> answer.put("name", Catalog.name(resource))));
+                        .map(answer ->
+                                answer.put("name", Catalog.name(resource)).put("kind", Catalog.kind(resource))));
+    }
+
+    /** A session that exists has its seat, and the brokers refuse a wait for it. */
+    private static AssignSessionRequest.Builder waitingIfNew(AssignSessionRequest.Builder request) {
+        return request.getSession().isEmpty() ? request.setMaxWait(LONGEST_WAIT) : request;
     }
 
     private Future<JsonObject> rdpFile(Exchange exchange, Visitor visitor) {
@@ -64,6 +73,8 @@ final class LaunchRoutes {
                 .setUser(visitor.user())
                 .addAllGroups(visitor.signIn().getGroupsList())
                 .setResource(resource.getResource())
+                .setSession(exchange.optionalText("session").orElse(""))
+                .setReconnect(exchange.flag("reconnect"))
                 .setClientAddress(exchange.client().getHostAddress())
                 .setGateway(catalog.gateway())
                 .setRequestId(UUID.randomUUID().toString());
@@ -75,7 +86,12 @@ final class LaunchRoutes {
 
     private static JsonObject launched(Visitor visitor, Assignment assignment, String commandLine) {
         return JsonObject.of(
-                "launch", Launch.of(assignment, commandLine).sealedFor(visitor), "session", assignment.getSession());
+                "launch",
+                Launch.of(assignment, commandLine).sealedFor(visitor),
+                "session",
+                assignment.getSession(),
+                "fence",
+                assignment.getFence());
     }
 
     /** The place is sealed, since a gateway may watch and give up that of any user. */
@@ -118,7 +134,19 @@ final class LaunchRoutes {
     }
 
     private Future<JsonObject> state(Exchange exchange, Visitor visitor) {
-        return LaunchState.of(Launch.open(visitor, exchange.text("launch")), exchange, brokers)
-                .map(state -> JsonObject.of("state", state.word()));
+        Launch launch = Launch.open(visitor, exchange.text("launch"));
+        return LaunchState.session(launch, exchange, brokers).map(session -> report(launch, session));
+    }
+
+    /** The exit code and the error line of a failed launch are for the help desk, and stay out of it. */
+    private static JsonObject report(Launch launch, Optional<Session> found) {
+        Session session = found.orElse(Session.getDefaultInstance());
+        List<String> running =
+                session.getRunningResourcesList().stream().map(Catalog::id).toList();
+        return new JsonObject()
+                .put("state", LaunchState.of(launch, found).word())
+                .put("started", !session.getHostKey().isEmpty())
+                .put("running", new JsonArray(running))
+                .put("failedFence", session.getLaunchFailure().getFence());
     }
 }

@@ -7,6 +7,7 @@ import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.vertx.core.Future;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What has become of a launch, as the page of a desktop needs to know when its connection ends. */
 enum LaunchState {
@@ -24,13 +25,22 @@ enum LaunchState {
     HOST_LOST;
 
     static Future<LaunchState> of(Launch launch, Exchange exchange, BrokerCalls brokers) {
+        return session(launch, exchange, brokers).map(session -> of(launch, session));
+    }
+
+    /** Reads the session of a launch; empty if the brokers no longer keep it. */
+    static Future<Optional<Session>> session(Launch launch, Exchange exchange, BrokerCalls brokers) {
         GetSessionRequest request =
                 GetSessionRequest.newBuilder().setName(launch.session()).build();
         return exchange.after(brokers.call(SessionServiceGrpc.getGetSessionMethod(), request))
-                .map(answer -> of(launch, answer.getSession()))
+                .map(answer -> Optional.of(answer.getSession()))
                 .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
-                        ? Future.succeededFuture(ENDED)
+                        ? Future.succeededFuture(Optional.empty())
                         : Future.failedFuture(cause));
+    }
+
+    static LaunchState of(Launch launch, Optional<Session> session) {
+        return session.map(found -> of(launch, found)).orElse(ENDED);
     }
 
     static LaunchState of(Launch launch, Session session) {

@@ -14,12 +14,14 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.CreateSignInResponse;
 import io.usher.proto.v1.DeleteSignInResponse;
+import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInResponse;
 import io.usher.proto.v1.ListSessionsResponse;
 import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInServiceGrpc;
@@ -46,6 +48,8 @@ final class FakeSite implements AutoCloseable {
     final List<AssignSessionRequest> assignments = new CopyOnWriteArrayList<>();
     final AtomicReference<byte[]> certificate = new AtomicReference<>();
     final AtomicBoolean isDown = new AtomicBoolean();
+    /** The session of every user. */
+    final AtomicReference<Session> session = new AtomicReference<>(Session.getDefaultInstance());
 
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
     private final Server server;
@@ -86,7 +90,16 @@ final class FakeSite implements AutoCloseable {
     }
 
     private void serveDesktop(String host) {
-        serve(SessionServiceGrpc.getListSessionsMethod(), request -> ListSessionsResponse.getDefaultInstance());
+        serve(
+                SessionServiceGrpc.getListSessionsMethod(),
+                request -> ListSessionsResponse.newBuilder()
+                        .addSessions(session.get())
+                        .build());
+        serve(
+                SessionServiceGrpc.getGetSessionMethod(),
+                request -> GetSessionResponse.newBuilder()
+                        .setSession(session.get())
+                        .build());
         serve(
                 ResourceServiceGrpc.getListUserResourcesMethod(),
                 request -> ListUserResourcesResponse.newBuilder()
@@ -97,6 +110,7 @@ final class FakeSite implements AutoCloseable {
             return AssignSessionResponse.newBuilder()
                     .setAssignment(Assignment.newBuilder()
                             .setSession("sessions/s-1-0")
+                            .setFence("7")
                             .setEndpoint(host)
                             .setTicket(TICKET))
                     .build();

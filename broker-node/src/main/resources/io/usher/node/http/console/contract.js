@@ -79,7 +79,8 @@ export const MESSAGES = {
   "ListHostsResponse": {"hosts": "Host[]", "nextPageToken": "text", "totalSize": "number"},
   "Host": {
     "name": "text", "pool": "text", "logonControl": "text", "state": "text", "stateTime": "time", "load": "Load",
-    "effectiveMaxSessions": "number", "sessionCount": "number", "pendingCount": "number", "failedLogons": "number"
+    "effectiveMaxSessions": "number", "sessionCount": "number", "pendingCount": "number", "failedLogons": "number",
+    "sessionHelper": "flag", "sessionHelperProblem": "text"
   },
   "GetHostResponse": {"host": "Host"},
   "Load": {"cpuPermille": "number", "memoryUsedBytes": "number", "memoryTotalBytes": "number"},
@@ -91,8 +92,10 @@ export const MESSAGES = {
   "GetSessionResponse": {"session": "Session"},
   "Session": {
     "name": "text", "user": "text", "resource": "text", "pool": "text", "host": "text", "state": "text",
-    "stateTime": "time", "clientName": "text", "clientAddress": "text", "clientOs": "text", "gateway": "text"
+    "stateTime": "time", "clientName": "text", "clientAddress": "text", "clientOs": "text", "gateway": "text",
+    "runningResources": "text[]", "launchFailure": "LaunchFailure"
   },
+  "LaunchFailure": {"resource": "text", "fence": "text", "exitCode": "number", "error": "text", "failTime": "time"},
   "ListDecisionsResponse": {"decisions": "Decision[]", "nextPageToken": "text"},
   "ExplainDecisionResponse": {"decision": "Decision"},
   "Decision": {
@@ -100,7 +103,7 @@ export const MESSAGES = {
     "chosenHost": "text", "candidates": "Decision.Candidate[]", "counts": "Decision.VerdictCount[]",
     "limits": "LimitFinding[]", "filters": "FilterFinding[]", "pools": "Decision.PoolFinding[]", "labels": "Label[]",
     "refusalReason": "text", "clientName": "text", "clientAddress": "text", "clientOs": "text", "groups": "text[]",
-    "gateway": "text"
+    "gateway": "text", "launchFailure": "LaunchFailure"
   },
   "Decision.Candidate": {
     "host": "text", "verdict": "text", "score": "number", "sessionsTerm": "number", "memoryTerm": "number",

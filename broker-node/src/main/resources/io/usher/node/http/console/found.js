@@ -6,6 +6,7 @@ import { explained } from "./decision.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
 import { hostButtons, hostTable } from "./hosts.js";
+import { failedLaunchesCard, sessionHelperNote } from "./launches.js";
 import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
 import { find } from "./search.js";
@@ -16,6 +17,7 @@ const LATEST_ACTIONS = 5;
 const SESSIONS = [
   { head: "User", cell: (session) => element("a", { href: link({ find: session.user }) }, bdi(session.user)) },
   { head: "Resource", cell: (session) => id(session.resource) || "–" },
+  { head: "Running", cell: (session) => session.runningResources.map(id).join(", ") || "–" },
   { head: "State", cell: condition },
   { head: "Host", cell: (session) => element("a", { href: link({ find: session.host }) }, id(session.host)) },
   { head: "Client", kind: "wide", cell: (session) => bdi(session.clientName || session.clientAddress || "–") },
@@ -51,6 +53,7 @@ export function show(found, { pools }) {
     host ? hostHeading(host, pools) : heading(bdi(found.sought)),
     !host && element("p", null, summary(found)),
     sessions.length > 0 && card("Sessions", table("Sessions", [...columns, buttons], sessions, ({ name }) => name)),
+    failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
     found.waiting.length > 0 && queueCard(found.waiting, false),
     actions.length > 0 && card("Latest actions", table("Latest actions", ACTIONS, actions, ({ name }) => name)),
     decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
@@ -66,7 +69,7 @@ function hostHeading(host, pools) {
       host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
       offer("Restart", restart(host))
     ]),
-    element("div", { class: "card" }, hostTable(host))
+    element("div", { class: "card" }, hostTable(host), sessionHelperNote(host))
   ];
 }
 

@@ -61,26 +61,28 @@ async function findNamed(sought) {
 }
 
 async function findUser(sought, chosen) {
-  const [listed, queued, decisions] = await Promise.all([
+  const [listed, queued, { decisions, failed }] = await Promise.all([
     ask("SessionService/ListSessions", { user: sought, pageSize: 100 }),
     ask("QueueService/ListQueueEntries", { user: sought, pageSize: 100 }),
     latestDecisions(sought)
   ]);
   const decision = decisions.find(({ name }) => id(name) === chosen) ?? decisions[0];
-  return { sought, isUser: true, sessions: listed.sessions, waiting: queued.queueEntries, decisions, decision };
+  return { sought, isUser: true, sessions: listed.sessions, waiting: queued.queueEntries, decisions, decision, failed };
 }
 
 // The latest first; the broker lists them the other way round.
 async function latestDecisions(user) {
   let pageToken = "";
   let latest = [];
+  let failed = [];
   for (let page = 0; page < MOST_PAGES; page++) {
     const listed = await ask("DecisionService/ListDecisions", { user, pageSize: PAGE, pageToken });
     latest = [...latest, ...listed.decisions].slice(-LATEST);
+    failed = [...failed, ...listed.decisions.filter(({ launchFailure }) => launchFailure.fence)].slice(-LATEST);
     pageToken = listed.nextPageToken;
     if (!pageToken) {
       break;
     }
   }
-  return latest.reverse();
+  return { decisions: latest.reverse(), failed };
 }

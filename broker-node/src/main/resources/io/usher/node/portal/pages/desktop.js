@@ -5,6 +5,8 @@ import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { LAYOUTS } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
+import { setUpLauncher } from "./launcher.js";
+import { Opening } from "./opening.js";
 import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
 
@@ -22,16 +24,24 @@ const LOGON = 4_000;
 // Hosts that fail so often in a row are not tried again without the user.
 const HOST_ATTEMPTS = 8;
 
-const resource = new URLSearchParams(location.search).get("resource") ?? "";
+let opening = Opening.ofThisPage();
 let onChange = () => {};
+// Set while a desktop is shown.
+let onSwitch;
 
+// A page that the back button restores has lost its connection and its place in the queue.
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 translatePage();
 showProgress(text("connecting"));
 // Before the seat is asked for: on a slow line its ticket would end while the RDP client loads.
 const screen = await import("./screen.js").catch(offerReload);
 await setUpToolbar(screen, () => onChange());
+setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
 for (;;) {
-  await tellEnd(await work().catch(reasonOf));
+  const reason = await work().catch(reasonOf);
+  if (reason !== "switched") {
+    await tellEnd(reason);
+  }
   showProgress(text("connecting"));
 }
 
@@ -52,7 +62,7 @@ function reasonOf(error) {
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
 async function work() {
-  let seat = await obtainSeat(resource, showName);
+  let seat = await obtainSeat(opening);
   for (let failures = 0; ;) {
     const { reason, wasShown } = await connect(seat);
     if (reason === "host_closed" && wasShown) {
@@ -69,8 +79,12 @@ async function work() {
     }
     await pause(wasShown ? 0 : 1_000 * Math.max(1, failures));
     const state = await settledState(seat);
+    await opening.refresh(seat);
     if (FINAL.includes(state)) {
       return state;
+    }
+    if (state === "host_lost" || state === "not_started") {
+      opening.sessionLost();
     }
     seat = await seatAfter(seat, state);
   }
@@ -81,17 +95,18 @@ async function whyTheHostClosed(seat) {
   showProgress(text("closing"));
   await settledState(seat, ["connected"], 3 * REPORTED);
   const state = await settledState(seat, ["disconnected"], REPORTED);
+  await opening.refresh(seat);
   return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
 }
 
-// Where users may have several sessions, the brokers give the old one back only once they know that it is free.
+// Where users may have several sessions, brokers below feature level 4 give the old one back only once it is free.
 async function seatAfter(seat, state) {
-  const next = await obtainSeat(resource, showName);
+  const next = await obtainSeat(opening);
   if (state !== "connected" || next.session === seat.session) {
     return next;
   }
   await settledState(seat, ["connected"], Infinity);
-  return obtainSeat(resource, showName);
+  return obtainSeat(opening);
 }
 
 async function connect({ launch }) {
@@ -101,18 +116,24 @@ async function connect({ launch }) {
   const interruption = new Promise((resolve) => {
     onChange = () => wasShown && JSON.stringify(settings()) !== JSON.stringify(used) && resolve("changed");
   });
+  const connection = new AbortController();
+  const switched = new Promise((resolve) => connection.signal.addEventListener("abort", () => resolve("switched")));
   const onConnected = () => {
     wasShown = true;
+    opening.watch({ launch }, connection.signal);
+    onSwitch = (link) => {
+      connection.abort();
+      opening = Opening.ofLink(link);
+    };
     lift();
     screen.focusScreen();
     setTimeout(onChange, LOGON);
   };
-  return { reason: await screen.showDesktop({ ...used, launch, onConnected, interruption }), wasShown };
-}
-
-function showName(name) {
-  byId("name").textContent = name;
-  document.title = `${name} · Usher`;
+  const reason = await screen.showDesktop(
+    { ...used, launch, onConnected, interruption: Promise.race([interruption, switched]) });
+  onSwitch = undefined;
+  connection.abort();
+  return { reason, wasShown };
 }
 
 // Resolves when the user wants to connect again.
@@ -126,9 +147,9 @@ async function tellEnd(reason) {
     await new Promise(() => {});
   } else if (FOR_A_PROGRAM.includes(reason)) {
     await offer(text("notConnected"), problem(reason), text("download"));
-    await downloadRdpFile(resource).then(() => tellEnd(reason), (error) => tellEnd(reasonOf(error)));
+    await downloadRdpFile(opening.resource, opening.session)
+      .then(() => tellEnd(reason), (error) => tellEnd(reasonOf(error)));
   } else {
-    const isOver = [...FINAL, "disconnected"].includes(reason);
-    await offer(text(isOver ? "over" : "notConnected"), problem(reason), text(isOver ? "openAgain" : "tryAgain"));
+    await offer(...opening.end(reason));
   }
 }

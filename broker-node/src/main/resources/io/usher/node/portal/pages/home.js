@@ -6,6 +6,7 @@ import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
 import { matching, sections } from "./tiles.js";
 
 const REFRESH = 15_000;
+const STARTING = 3_000;
 
 let visitor;
 let tiles;
@@ -87,7 +88,12 @@ function drawTiles() {
 function download(tile) {
   attempt(async () => {
     tell();
-    await downloadRdpFile(tile.id);
+    await downloadRdpFile(tile.id, tile.session).catch(async (error) => {
+      if (error.code === "session_not_found") {
+        await loadTiles();
+      }
+      throw error;
+    });
     byId("found").textContent = text("downloaded");
   });
 }
@@ -145,5 +151,13 @@ byId("search").addEventListener("keydown", ({ key }) => key === "Enter" && byId(
 byId("sign-out").addEventListener("click", () => attempt(async () => location.assign((await call("sign-out")).next)));
 addEventListener("hashchange", () => attempt(start));
 document.addEventListener("visibilitychange", refresh);
+addEventListener("focus", refresh);
+// Also when the back button restores this page. An application that the user has just left may still be starting.
+addEventListener("pageshow", ({ persisted }) => {
+  if (persisted) {
+    refresh();
+  }
+  setTimeout(refresh, STARTING);
+});
 setInterval(refresh, REFRESH);
 await attempt(start);

@@ -27,9 +27,9 @@ async function insist(name, request) {
 }
 
 // Resolves with the launch and its session, after waiting in the queue if need be.
-export async function obtainSeat(resource, onName) {
-  let answer = await insist("launch", { resource });
-  onName(answer.name);
+export async function obtainSeat(opening) {
+  let answer = await insist("launch", opening.request());
+  opening.describe(answer);
   const leave = () => answer.place && fetch("api/leave-queue", {
     method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(answer), keepalive: true
   });
@@ -39,6 +39,7 @@ export async function obtainSeat(resource, onName) {
       showProgress(text("position", { position: answer.position }), text("waiting"));
       answer = await insist("wait", answer);
     }
+    opening.assigned(answer);
     return answer;
   } finally {
     removeEventListener("pagehide", leave);

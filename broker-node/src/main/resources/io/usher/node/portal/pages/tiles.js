@@ -17,6 +17,7 @@ export function matching(tiles, search) {
   });
 }
 
+// Without "download", the tiles offer no file.
 export function sections(tiles, download) {
   const sorted = [...tiles].sort((one, other) => collator.compare(one.name, other.name));
   const folders = new Map();
@@ -39,12 +40,13 @@ function item(tile, download) {
     const note = tile.maintenance ? text("maintenanceBecause", { message: tile.maintenance }) : text("maintenance");
     return element("li", { class: "tile maintenance" }, icon(tile), words(element("span", { class: "name" }, name), note));
   }
-  const link = element("a", { class: "name", href: `desktop.html?${new URLSearchParams({ resource: tile.id })}` }, name);
+  const query = new URLSearchParams({ resource: tile.id, ...tile.session && { session: tile.session } });
+  const link = element("a", { class: "name", href: `desktop.html?${query}` }, name);
   const label = text("downloadOf", { name: tile.name });
   const file = element("button", { class: "quiet", "aria-label": label, title: label }, symbol("download"));
   file.addEventListener("click", () => download(tile));
   return element("li", { class: tile.running ? "tile running" : "tile" },
-    icon(tile), words(link, text(tile.running ? "running" : tile.kind)), file);
+    icon(tile), words(link, text(tile.running ? "running" : tile.kind)), download ? file : "");
 }
 
 function words(name, note) {

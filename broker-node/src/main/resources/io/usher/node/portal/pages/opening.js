@@ -1,0 +1,219 @@
+// One click on a tile: what the page asks the brokers for, and what it shows about the result.
+import { Refusal, call, pause } from "./api.js";
+import { required } from "./elements.js";
+import { problem, text } from "./texts.js";
+
+/** @typedef {{ name: string, kind: string }} Description */
+/** @typedef {{ launch: string }} Seat */
+/** @typedef {{ resource: string, session?: string, reconnect?: boolean, fence?: string }} Target */
+/** @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string }} Report */
+
+// Intervals between reports on the session. They are short until the resource runs, which takes a minute at most.
+const STARTING_INTERVAL = 1_000;
+const RUNNING_INTERVAL = 5_000;
+const MAX_STARTING_REPORTS = 60;
+const REPORT_TIMEOUT = 5_000;
+
+// Reasons for which a connection ends: the session is gone, or it runs without this page.
+const GONE = ["ended", "ending", "not_started"];
+const DETACHED = ["taken_over", "disconnected"];
+
+/**
+ * By resource id; undefined for a resource that has no tile.
+ * @type {Map<string, Description | undefined>}
+ */
+const descriptions = new Map();
+
+export class Opening {
+  /** @type {Target} */
+  #target;
+  #assignedSession = "";
+  /**
+   * The latest list of running resources that was not empty.
+   * @type {string[]}
+   */
+  #running = [];
+  #hasFailed = false;
+
+  /** @param {Target} target */
+  constructor(target) {
+    this.#target = target;
+    this.#save();
+    required("failure").hidden = true;
+    required("failure-close").onclick = () => {
+      required("failure").hidden = true;
+    };
+  }
+
+  /** After a reload or the back button, the history entry has the session to return to. */
+  static ofThisPage() {
+    return history.state ? new Opening(history.state) : Opening.ofLink(location.href);
+  }
+
+  /** @param {string} link the address of a tile */
+  static ofLink(link) {
+    const query = new URL(link).searchParams;
+    return new Opening({ resource: query.get("resource") ?? "", session: query.get("session") ?? undefined });
+  }
+
+  get resource() {
+    return this.#target.resource;
+  }
+
+  get session() {
+    return this.#target.session;
+  }
+
+  request() {
+    const { resource, session, reconnect } = this.#target;
+    return { resource, session, reconnect };
+  }
+
+  /** @param {Description} description of the resource that was asked for */
+  describe({ name, kind }) {
+    descriptions.set(this.resource, { name, kind });
+    this.#showTitle();
+  }
+
+  /** @param {{ session: string, fence: string }} seat */
+  assigned({ session, fence }) {
+    this.#assignedSession = session;
+    if (!this.#target.reconnect) {
+      this.#target.fence = fence;
+    }
+  }
+
+  /** Lets the next request start a new session, unless the user only asked to continue one. */
+  sessionLost() {
+    if (this.#target.reconnect) {
+      this.#startOver();
+    }
+  }
+
+  /**
+   * Follows the session while it is shown.
+   * @param {Seat} seat
+   * @param {AbortSignal} signal
+   */
+  async watch(seat, signal) {
+    for (let reports = 0; !signal.aborted; reports++) {
+      const isStarting = !this.#hasFailed && !this.#running.includes(this.resource) && reports < MAX_STARTING_REPORTS;
+      // A hidden tab needs no news once it knows its session.
+      if (!document.hidden || isStarting) {
+        await this.refresh(seat, signal);
+      }
+      await pause(isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL);
+    }
+  }
+
+  /**
+   * Asks once what runs in the session. Without an answer the page keeps what it knows: the connection reports
+   * outages and sign-outs itself.
+   * @param {Seat} seat
+   * @param {AbortSignal} [signal] discards an answer that comes too late
+   */
+  async refresh({ launch }, signal) {
+    try {
+      /** @type {Report} */
+      const report = await call("launch-state", { launch }, REPORT_TIMEOUT);
+      await learnDescriptions(report.running ?? []);
+      if (!signal?.aborted) {
+        this.#update(report);
+      }
+    } catch (error) {
+      if (!(error instanceof Refusal)) {
+        throw error;
+      }
+      console.warn("no report on the session:", error.code);
+    }
+  }
+
+  /**
+   * Returns headline, detail and action for the end of the connection, and prepares the request of that action.
+   * @param {string} reason
+   * @returns {string[]}
+   */
+  end(reason) {
+    const words = this.#explain(reason);
+    if (GONE.includes(reason) || reason === "session_not_found") {
+      this.#startOver();
+    }
+    required("failure").hidden = true;
+    required("name").textContent = descriptions.get(this.resource)?.name ?? "";
+    document.title = `${words[0]} · Usher`;
+    return words;
+  }
+
+  /** @param {string} reason */
+  #explain(reason) {
+    if (reason === "session_not_found") {
+      return [text("notRunning"), problem(reason), text("startAgain")];
+    }
+    // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
+    if (GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
+      return [this.#failure(), text("launchFailedAdvice"), text("tryAgain")];
+    }
+    if (reason === "ended") {
+      const hadDesktop = this.#shown().some((id) => descriptions.get(id)?.kind !== "application");
+      return [text("over"), hadDesktop ? problem(reason) : text("applicationsClosed"), text("openAgain")];
+    }
+    return reason === "ending" || DETACHED.includes(reason)
+      ? [text("over"), problem(reason), text("openAgain")]
+      : [text("notConnected"), problem(reason), text("tryAgain")];
+  }
+
+  /** @param {Report} report */
+  #update({ state, started, running = [], failedFence }) {
+    // The host has admitted the ticket and has a session: from now on, connecting again must start nothing.
+    if (started && state !== "pending") {
+      this.#target = { ...this.#target, session: this.#assignedSession, reconnect: true };
+      this.#save();
+    }
+    if (running.length > 0) {
+      this.#running = running;
+      this.#showTitle();
+    }
+    if (failedFence && failedFence === this.#target.fence && !this.#hasFailed) {
+      this.#hasFailed = true;
+      required("failure").hidden = false;
+      required("failure-text").textContent = `${this.#failure()} ${text("launchFailedAdvice")}`;
+      this.#showTitle();
+    }
+  }
+
+  #failure() {
+    return text("launchFailed", { name: descriptions.get(this.resource)?.name });
+  }
+
+  #shown() {
+    return this.#running.length > 0 || this.#hasFailed ? this.#running : [this.resource];
+  }
+
+  #showTitle() {
+    const names = this.#shown().flatMap((id) => descriptions.get(id)?.name ?? []).join(", ") || text("yourSession");
+    required("name").textContent = names;
+    document.title = `${names} · Usher`;
+  }
+
+  #startOver() {
+    this.#target = { resource: this.resource };
+    this.#running = [];
+    this.#hasFailed = false;
+    this.#save();
+  }
+
+  /** The address names no session, so that a bookmark of it keeps working. */
+  #save() {
+    history.replaceState(this.#target, "", `?${new URLSearchParams({ resource: this.resource })}`);
+  }
+}
+
+/** @param {string[]} ids */
+async function learnDescriptions(ids) {
+  const unknown = ids.filter((id) => !descriptions.has(id));
+  if (unknown.length > 0) {
+    /** @type {{ tiles: (Description & { id: string })[] }} */
+    const { tiles } = await call("tiles", {}, REPORT_TIMEOUT);
+    unknown.forEach((id) => descriptions.set(id, tiles.find((tile) => tile.id === id)));
+  }
+}
