@@ -32,6 +32,8 @@ import io.usher.core.model.security.Role;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
+import io.usher.core.model.session.LaunchIntent;
+import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.LimitKind;
 import io.usher.core.model.session.OverLimitPolicy;
 import io.usher.core.model.session.ReconnectMatch;
@@ -168,7 +170,9 @@ class CompletenessTest {
                         ResourceState.class,
                         CriterionKind.class,
                         RouteKind.class,
-                        FilterEffect.class)
+                        FilterEffect.class,
+                        LaunchIntent.class,
+                        LaunchOrder.Kind.class)
                 .forEach(words -> assertContains(STORIES, words));
     }
 

@@ -88,7 +88,7 @@ final class AdminCommands {
     }
 
     private FeatureLevel featureLevel() {
-        return new FeatureLevel(chance.between(1, 3));
+        return chance.percent(25) ? FeatureLevel.LAUNCHES : new FeatureLevel(chance.between(1, 4));
     }
 
     Command updateSite(BrokerView view) {

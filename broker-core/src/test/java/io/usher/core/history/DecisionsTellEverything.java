@@ -50,7 +50,7 @@ final class DecisionsTellEverything implements Invariant {
                 .isIn(
                         Verdict.UNSUITABLE,
                         Transition.host(t.before(), own.host())
-                                .map(host -> NaivePlacement.ofOwner(t.before(), host))
+                                .map(host -> NaivePlacement.ofOwner(t.before(), host, decision.user()))
                                 .orElse(Verdict.REMOVED));
         assertThat(decision.counts()).containsExactly(new VerdictCount(own.verdict(), 1));
     }
@@ -74,10 +74,10 @@ final class DecisionsTellEverything implements Invariant {
                 Recount.hosts(t.before(), pool).forEach(host -> counts.merge(Verdict.AWAITED, 1, Integer::sum));
                 continue;
             }
-            List<Found> here = NaiveLabels.search(
-                    t.before(), pool, resource, t.asked().orElseThrow().client());
+            List<Found> here =
+                    NaiveLabels.search(t.before(), pool, resource, t.asked().orElseThrow());
             ofEach.add(here);
-            List<Found> suitable = NaiveLabels.suitable(t.before(), pool, resource);
+            List<Found> suitable = NaiveLabels.suitable(t.before(), pool, resource, decision.user());
             suitable.forEach(host -> counts.merge(host.verdict(), 1, Integer::sum));
             int others = Recount.hosts(t.before(), pool).size() - suitable.size();
             if (others > 0) {

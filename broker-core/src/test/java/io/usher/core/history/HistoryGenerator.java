@@ -77,6 +77,7 @@ public final class HistoryGenerator {
 
     private void everyday(HostCommands hosts, FilterCommands filters) {
         add(36, view -> filters.assignSession());
+        add(12, new LaunchCommands(chance)::askAgain);
         add(15, hosts::redeemTicket);
         add(15, hosts::reportInventory);
         add(6, hosts::reportLoads);

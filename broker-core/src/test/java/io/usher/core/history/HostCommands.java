@@ -11,7 +11,6 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.InventoryEntry;
@@ -68,7 +67,7 @@ final class HostCommands {
                 id + ":" + (chance.percent(90) ? 3389 : 3390),
                 admin.hostSettings(),
                 view.featureLevel().covers(FeatureLevel.THIRD) && chance.percent(20) ? chance.between(1, 4) : 0,
-                HostCapabilities.NONE);
+                new LaunchCommands(chance).capabilities(view, id));
     }
 
     Command markHostLost(BrokerView view) {
@@ -123,8 +122,8 @@ final class HostCommands {
     Command reportInventory(BrokerView view) {
         HostId id = chance.oneOf(Names.HOSTS);
         SortedMap<String, InventoryEntry> entries = new TreeMap<>();
-        view.sessionsOn(id).forEach(session -> maybeListed(session, entries));
-        view.endedSessionsOn(id).forEach(session -> maybeListed(session, entries));
+        view.sessionsOn(id).forEach(session -> maybeListed(view, session, entries));
+        view.endedSessionsOn(id).forEach(session -> maybeListed(view, session, entries));
         if (chance.percent(12)) {
             put(
                     new InventoryEntry(key(), madeUp(view), chance.oneOf(Names.USERS), state(), chance.percent(20)),
@@ -140,7 +139,7 @@ final class HostCommands {
                 new ActionCommands(chance).reports(view, id));
     }
 
-    private void maybeListed(Session session, SortedMap<String, InventoryEntry> entries) {
+    private void maybeListed(BrokerView view, Session session, SortedMap<String, InventoryEntry> entries) {
         int likely = session.state() == SessionState.PENDING ? 25 : session.state() == SessionState.ENDED ? 50 : 85;
         if (!chance.percent(likely)) {
             return;
@@ -148,7 +147,8 @@ final class HostCommands {
         String key =
                 session.status().hostKey().filter(known -> chance.percent(95)).orElseGet(this::key);
         Optional<SessionId> named = chance.percent(75) ? Optional.of(session.id()) : Optional.empty();
-        put(new InventoryEntry(key, named, session.user(), state(), chance.percent(20)), entries);
+        InventoryEntry entry = new InventoryEntry(key, named, session.user(), state(), chance.percent(20));
+        put(new LaunchCommands(chance).withReport(view, session, entry), entries);
     }
 
     private static void put(InventoryEntry entry, SortedMap<String, InventoryEntry> entries) {

@@ -12,6 +12,7 @@ import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
@@ -170,6 +171,9 @@ final class IndexesMatchARecount implements Invariant {
                                 byDeadline.stream()
                                         .map(session -> session.grant().leaseEnds()),
                                 failing.stream().map(IndexesMatchARecount::forgotten),
+                                image.sessions().stream()
+                                        .flatMap(session -> NaiveLaunches.reservations(session).stream())
+                                        .map(Launch::reservedUntil),
                                 image.actions().stream()
                                         .filter(Action::isPending)
                                         .map(Action::deadline),

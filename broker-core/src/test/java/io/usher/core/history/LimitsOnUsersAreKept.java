@@ -34,7 +34,9 @@ final class LimitsOnUsersAreKept implements Invariant {
         }
         boolean counts = Recount.decidesAnew(t.before())
                 || !t.sessions(SessionChange.GRANTED).isEmpty();
-        if (t.granted().isPresent() && counts) {
+        if (t.granted().isPresent()
+                && counts
+                && t.asked().orElseThrow().returnTo().isEmpty()) {
             withinUsers(t, t.asked().orElseThrow());
         }
     }

@@ -63,10 +63,37 @@ final class NaiveAssignment {
         if (word.filter(said -> said.endsWith("DENY")).isPresent()) {
             return new Refused(RefusalReason.ACCESS_DENIED);
         }
+        if (command.returnTo().isPresent()) {
+            return returning(image, command, resource.get(), now);
+        }
         Optional<Session> existing = existing(image, command, resource.get(), now);
         return existing.isPresent()
                 ? again(image, command, existing.get(), resource.get(), now)
-                : place(image, command, resource.get());
+                : placeOrShare(image, command, resource.get(), now);
+    }
+
+    private static Expected returning(StateImage image, AssignSession command, Resource resource, LogTime now) {
+        Optional<Session> named = NaiveLaunches.named(image, command, resource);
+        if (named.isEmpty()) {
+            return new Refused(RefusalReason.SESSION_NOT_FOUND);
+        }
+        return isBack(image, named.get())
+                ? again(image, command, named.get(), resource, now)
+                : new Refused(RefusalReason.HOST_IS_LOST);
+    }
+
+    private static Expected placeOrShare(StateImage image, AssignSession command, Resource resource, LogTime now) {
+        if (isForNobody(image, command) && isOutOfSight(image, command.user(), resource)) {
+            return new Refused(RefusalReason.HOST_IS_LOST);
+        }
+        if (NaiveBindings.isNameless(image, command, resource)) {
+            return new Refused(RefusalReason.CLIENT_NAME_MISSING);
+        }
+        Expected placed = place(image, command, resource);
+        Optional<Session> fallback = NaiveLaunches.fallback(image, command, resource);
+        return placed instanceof Placed || placed instanceof AtOwnHost || fallback.isEmpty()
+                ? placed
+                : again(image, command, fallback.get(), resource, now);
     }
 
     private static Expected again(
@@ -81,10 +108,13 @@ final class NaiveAssignment {
             return new Refused(RefusalReason.USER_ON_THE_WAY);
         }
         // In a site of the first release what was opened in a session that is there did not count.
-        if (Recount.decidesAnew(image) && new NaiveLimits(image, session.user(), resource).userIsKeptFromResource()) {
+        boolean opens = command.returnTo().isEmpty();
+        if (opens
+                && Recount.decidesAnew(image)
+                && new NaiveLimits(image, session.user(), resource).userIsKeptFromResource()) {
             return new Refused(RefusalReason.RESOURCE_LIMIT_REACHED);
         }
-        if (!isAlone(image, session) && !isOf(resource, session)) {
+        if (opens && !isAlone(image, session) && !NaiveLaunches.isOf(image, resource, session)) {
             return new Existing(session, DecisionRule.SHARED_SESSION);
         }
         boolean disconnected = session.state() == SessionState.DISCONNECTED;
@@ -99,12 +129,7 @@ final class NaiveAssignment {
 
     private static Expected place(StateImage image, AssignSession command, Resource resource) {
         UserName user = command.user();
-        if (isForNobody(image, command) && isOutOfSight(image, user, resource)) {
-            return new Refused(RefusalReason.HOST_IS_LOST);
-        }
-        if (NaiveBindings.isNameless(image, command, resource)) {
-            return new Refused(RefusalReason.CLIENT_NAME_MISSING);
-        }
+
         NaiveLimits limits = new NaiveLimits(image, user, resource);
         if (limits.userIsKeptFromSite()) {
             return new Refused(RefusalReason.USER_LIMIT_REACHED);
@@ -116,14 +141,14 @@ final class NaiveAssignment {
         if (own.isPresent()) {
             return limits.userIsKeptFrom(own.get().pool())
                     ? new Refused(RefusalReason.USER_LIMIT_REACHED)
-                    : atOwn(image, own.get().host(), resource);
+                    : atOwn(image, own.get().host(), resource, user);
         }
         List<PoolId> open = resource.settings().pools().stream()
                 .filter(pool -> !limits.userIsKeptFrom(pool))
                 .toList();
         List<Found> best = open.stream()
                 .filter(pool -> !NaiveQueue.isAwaited(image, pool, command))
-                .flatMap(pool -> NaiveLabels.search(image, pool, resource, command.client()).stream()
+                .flatMap(pool -> NaiveLabels.search(image, pool, resource, command).stream()
                         .filter(Found::mayTakeTheSession)
                         .limit(1))
                 .toList();
@@ -166,13 +191,13 @@ final class NaiveAssignment {
     }
 
     /** What comes of asking for the host that belongs to who asks. */
-    static Expected atOwn(StateImage image, HostId id, Resource resource) {
+    static Expected atOwn(StateImage image, HostId id, Resource resource, UserName user) {
         if (!NaiveLabels.labels(image, id)
                 .containsAll(resource.settings().labels().requiredLabels())) {
             return new Refused(RefusalReason.BOUND_HOST_UNAVAILABLE);
         }
         boolean isThere = Transition.host(image, id)
-                .map(host -> NaivePlacement.ofOwner(image, host))
+                .map(host -> NaivePlacement.ofOwner(image, host, user))
                 .filter(Set.of(Verdict.ELIGIBLE, Verdict.DEMOTED)::contains)
                 .isPresent();
         return isThere ? new AtOwnHost(id) : new Refused(RefusalReason.BOUND_HOST_UNAVAILABLE);
@@ -203,8 +228,9 @@ final class NaiveAssignment {
                 .filter(session -> !session.isLoggingOff() && !isLockedIn(image, session))
                 .toList();
         List<Session> best = open.isEmpty() || !Recount.decidesAnew(image) ? surest : open;
-        List<Session> same =
-                best.stream().filter(session -> isOf(resource, session)).toList();
+        List<Session> same = best.stream()
+                .filter(session -> NaiveLaunches.isOf(image, resource, session))
+                .toList();
         List<Session> nearest = same.isEmpty() ? best : same;
         List<Session> left = nearest.stream()
                 .filter(session -> session.state() == SessionState.DISCONNECTED)
@@ -255,9 +281,10 @@ final class NaiveAssignment {
                 || session.state() == SessionState.PENDING
                 || session.state() == SessionState.DISCONNECTED
                 || session.grant().prelaunched();
-        boolean within = ((abandoned && isOf(resource, session)) || isShareable(image, session, resource))
-                && !session.isLoggingOff()
-                && !isLockedIn(image, session);
+        boolean within =
+                ((abandoned && NaiveLaunches.isOf(image, resource, session)) || isShareable(image, session, resource))
+                        && !session.isLoggingOff()
+                        && !isLockedIn(image, session);
         boolean anywhere = reconnectMatch(image, session) == ReconnectMatch.USER;
         String address = session.subject().client().address();
         return within && (anywhere || address.equals(client.address()));
@@ -272,16 +299,19 @@ final class NaiveAssignment {
     /** Both are applications, the pool shares sessions, nobody counts users, and the host may serve the other, too. */
     private static boolean isShareable(StateImage image, Session session, Resource resource) {
         boolean isOpenThere = session.resources().contains(resource.id());
+        boolean hasHelper = NaiveLaunches.capabilities(image, session.host()).sessionHelper();
         boolean ofApplication = image.resources().stream()
-                .filter(found -> isOf(found, session))
-                .filter(found -> !Recount.decidesAnew(image)
+                .filter(found -> isOf(found, session)
+                        || (hasHelper && NaiveLaunches.counted(session).contains(found.id())))
+                .filter(found -> hasHelper
+                        || !Recount.decidesAnew(image)
                         || isOpenThere
                         || found.settings().limit().concurrentUserLimit() == 0)
                 .anyMatch(found -> found.kind() == ResourceKind.APPLICATION);
         return Recount.pool(image, session.seat().pool()).settings().sessions().sessionSharing()
                 && ofApplication
                 && resource.kind() == ResourceKind.APPLICATION
-                && resource.settings().limit().concurrentUserLimit() == 0
+                && (hasHelper || resource.settings().limit().concurrentUserLimit() == 0)
                 && NaiveLabels.labels(image, session.host())
                         .containsAll(resource.settings().labels().requiredLabels());
     }

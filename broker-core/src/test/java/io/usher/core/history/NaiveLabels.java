@@ -1,5 +1,6 @@
 package io.usher.core.history;
 
+import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
@@ -8,6 +9,7 @@ import io.usher.core.model.pool.ClientZone;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.LabelPolicy;
 import io.usher.core.model.resource.Resource;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
@@ -23,11 +25,11 @@ final class NaiveLabels {
      * Hosts that meet what the resource requires and, of these, the first preference that anybody who is free meets; in
      * a site of the first release also one whose logons fail while others are free.
      */
-    static List<Found> search(StateImage image, PoolId pool, Resource resource, ClientInfo client) {
-        List<Found> suitable = suitable(image, pool, resource);
+    static List<Found> search(StateImage image, PoolId pool, Resource resource, AssignSession command) {
+        List<Found> suitable = suitable(image, pool, resource, command.user());
         boolean isAnySound = suitable.stream().anyMatch(found -> found.verdict() == Verdict.ELIGIBLE);
         boolean mustBeSound = isAnySound && Recount.decidesAnew(image);
-        for (Label wish : preferences(image, resource, client)) {
+        for (Label wish : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()
                     .filter(found -> labels(image, found.host()).contains(wish))
                     .toList();
@@ -41,8 +43,9 @@ final class NaiveLabels {
     }
 
     /** Hosts that carry all that the resource requires. */
-    static List<Found> suitable(StateImage image, PoolId pool, Resource resource) {
-        return carrying(image, pool, resource.settings().labels().requiredLabels());
+    static List<Found> suitable(StateImage image, PoolId pool, Resource resource, UserName user) {
+        return NaiveLaunches.forUser(
+                image, user, carrying(image, pool, resource.settings().labels().requiredLabels()));
     }
 
     static List<Found> carrying(StateImage image, PoolId pool, List<Label> wanted) {

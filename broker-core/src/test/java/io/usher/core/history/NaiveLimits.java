@@ -9,7 +9,6 @@ import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.UserLimit;
 import io.usher.core.state.StateImage;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -50,8 +49,7 @@ final class NaiveLimits {
     static SortedSet<UserName> users(StateImage image, Resource resource) {
         SortedSet<UserName> users = new TreeSet<>();
         for (Session session : image.sessions()) {
-            boolean isFirst = session.subject().resource().equals(Optional.of(resource.id()));
-            if (isFirst || session.subject().furtherResources().contains(resource.id())) {
+            if (NaiveLaunches.counted(session).contains(resource.id())) {
                 users.add(session.user());
             }
         }

@@ -15,6 +15,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.StateImage.Cursor;
@@ -70,8 +71,9 @@ final class NaivePlacement {
     }
 
     /** The verdict on a host for its owner. */
-    static Verdict ofOwner(StateImage image, Host host) {
-        Verdict verdict = closed(host).orElseGet(() -> verdictOfOwn(image, host));
+    static Verdict ofOwner(StateImage image, Host host, UserName user) {
+        Verdict verdict =
+                NaiveLaunches.forUser(image, user, host.id(), closed(host).orElseGet(() -> verdictOfOwn(image, host)));
         boolean isPlaceable = verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
         return isPlaceable && Recount.decidesAnew(image) && NaiveBindings.isHeldByOthers(image, host)
                 ? Verdict.OCCUPIED

@@ -64,7 +64,7 @@ final class NaiveQueue {
             if (entry.user().equals(user) && entry.resource().equals(wanted.id())) {
                 return Optional.empty();
             }
-            boolean isServed = NaiveLabels.suitable(image, pool, resource(image, entry)).stream()
+            boolean isServed = NaiveLabels.suitable(image, pool, resource(image, entry), entry.user()).stream()
                     .anyMatch(Found::mayTakeTheSession);
             if (isServed
                     && ownSession(image, entry, image.now()).isEmpty()
@@ -80,11 +80,13 @@ final class NaiveQueue {
     static Optional<QueueEntry> returning(StateImage image, PoolId pool, LogTime now) {
         for (QueueEntry entry : of(image, pool)) {
             Optional<Session> own = ownSession(image, entry, now);
-            if (own.isPresent() && own.get().seat().pool().equals(pool)) {
-                boolean isArriving = !own.get().grant().redeemed()
-                        && own.get().grant().expires().compareTo(now) >= 0;
-                boolean isShown = own.get().state() != SessionState.LOST;
-                if (isShown && !isArriving && !own.get().isLoggingOff()) {
+            Optional<Session> usable =
+                    own.or(() -> NaiveLaunches.fallback(image, AssignSession.of(entry.wish()), resource(image, entry)));
+            if (usable.isPresent() && usable.get().seat().pool().equals(pool)) {
+                boolean isArriving = !usable.get().grant().redeemed()
+                        && usable.get().grant().expires().compareTo(now) >= 0;
+                boolean isShown = usable.get().state() != SessionState.LOST;
+                if (isShown && !isArriving && !usable.get().isLoggingOff()) {
                     return Optional.of(entry);
                 }
             }
@@ -111,7 +113,7 @@ final class NaiveQueue {
                 && !new NaiveLimits(image, entry.user(), wanted).userIsKeptFrom(pool)
                 && NaiveBindings.own(image, again, wanted)
                         .filter(binding -> binding.pool().equals(pool))
-                        .map(binding -> NaiveAssignment.atOwn(image, binding.host(), wanted))
+                        .map(binding -> NaiveAssignment.atOwn(image, binding.host(), wanted, entry.user()))
                         .filter(NaiveAssignment.AtOwnHost.class::isInstance)
                         .isPresent();
     }

@@ -9,6 +9,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.core.state.CrowdedTable;
 import io.usher.core.state.Limits;
 import io.usher.core.state.StateImage;
+import io.usher.core.transcript.Stage;
 import io.usher.core.transcript.Step;
 import io.usher.core.transcript.StepText;
 import java.util.List;
@@ -44,6 +45,15 @@ class RandomHistoryTest {
         int count = System.getProperty("usher.seed") == null ? HISTORIES : 1;
         System.out.println("Random histories from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, count).forEach(offset -> run(StateImage.EMPTY, first + offset));
+    }
+
+    @Test
+    void everythingHoldsWithSessionHelpers() {
+        Stage founded = Stage.empty();
+        founded.tell("FoundSite id=main featureLevel=4");
+        long first = Long.getLong("usher.seed", new Random().nextLong());
+        System.out.println("Histories at level 4 from seed " + first + "; to run again: -Dusher.seed=" + first);
+        LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
     }
 
     @Test

@@ -107,8 +107,8 @@ final class Recount {
                 .filter(resource -> resource.kind() == ResourceKind.APPLICATION)
                 .map(Resource::id)
                 .toList();
-        boolean isApplication = session.subject().resource().stream().anyMatch(applications::contains)
-                && applications.containsAll(session.subject().furtherResources());
+        boolean isApplication =
+                session.subject().resource().isPresent() && applications.containsAll(NaiveLaunches.counted(session));
         long since = session.status().since().epochMillis();
         long forAll = inherited(image, host, policy -> policy.timeouts().disconnectedSeconds(), 0);
         long forApplications =

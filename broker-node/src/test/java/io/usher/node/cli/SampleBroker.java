@@ -179,11 +179,11 @@ final class SampleBroker implements AutoCloseable {
         waiting.tick();
     }
 
-    private void commit(Command command) {
+    void commit(Command command) {
         recorder.submit(new Submission(command, Optional.empty(), soon()));
     }
 
-    private BrokerView view() {
+    BrokerView view() {
         return broker.read(Freshness.STALE, soon(), view -> view)
                 .toCompletableFuture()
                 .join()

@@ -75,12 +75,15 @@ final class SingleSessionHosts {
     }
 
     private boolean hasOwner(Session session) {
-        return view.pool(session.seat().pool())
-                        .orElseThrow()
-                        .settings()
-                        .dedication()
-                        .isOn()
-                && view.bindings().find(session.host()).isPresent();
+        return view.bindings()
+                .find(session.host())
+                .filter(binding -> binding.owner().ownerMode()
+                        == view.pool(session.seat().pool())
+                                .orElseThrow()
+                                .settings()
+                                .dedication()
+                                .dedicated())
+                .isPresent();
     }
 
     private Host hostOf(Session session) {

@@ -72,7 +72,8 @@ public final class HostTable {
         String problem = host.getSessionHelperProblem();
         return Optional.of(
                 problem.isEmpty()
-                        ? "No session helper. Published applications on an xrdp host need it: upgrade the usher package there and run 'usher host setup'. The site must be at feature level 4."
+                        ? "No session helper. Published applications on an xrdp host need it: upgrade the usher package"
+                                + " there and run 'usher host setup'. The site must be at feature level 4."
                         : "No session helper: " + Cell.of(problem).text());
     }
 
