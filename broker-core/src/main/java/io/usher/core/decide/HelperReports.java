@@ -5,9 +5,9 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,15 +40,15 @@ final class HelperReports {
         if (!entry.hasHelperReport()) {
             return session;
         }
-        Launches before = Launches.of(session);
+        SessionLaunches before = SessionLaunches.of(session);
         // A helper keeps running in its session after it was removed from the host.
         if (!host.hasSessionHelper() && before.isWithoutHelper()) {
             return session;
         }
-        Launches open = entry.openResources()
+        SessionLaunches open = entry.openResources()
                 .map(report -> before.confirmed(assigned(session, report)))
                 .orElse(before);
-        Launches after = entry.failedLaunch()
+        SessionLaunches after = entry.failedLaunch()
                 .map(report -> open.failed(report, context.now()))
                 .orElse(open);
         return after.equals(before) ? session : session.with(after, context.position());
@@ -70,6 +70,7 @@ final class HelperReports {
 
     /** A helper that started the desktop without a launch does not know which resource it is. */
     private static boolean isUnnamed(Session session, ResourceId desktop) {
-        return Launches.of(session).beganWithoutLaunch() && session.resource().equals(Optional.of(desktop));
+        return SessionLaunches.of(session).beganWithoutLaunch()
+                && session.resource().equals(Optional.of(desktop));
     }
 }

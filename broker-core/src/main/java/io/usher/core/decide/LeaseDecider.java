@@ -17,10 +17,10 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.LogonFailures;
 import io.usher.core.model.session.EndReason;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.state.BrokerView;
@@ -117,7 +117,7 @@ final class LeaseDecider {
         for (Session before : due) {
             Session session = changed.getOrDefault(before.id(), before);
             if (session.state() != SessionState.ENDED) {
-                Launches left = Launches.of(session).released(context.now());
+                SessionLaunches left = SessionLaunches.of(session).released(context.now());
                 events.add(new SessionChanged(session.with(left, context.position()), SessionChange.RELEASED));
             }
         }

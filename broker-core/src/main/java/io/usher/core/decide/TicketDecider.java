@@ -17,13 +17,13 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.host.LogonFailures;
 import io.usher.core.model.session.Grant;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.LaunchOrder;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.OpenTicket;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,20 +132,20 @@ final class TicketDecider {
         Grant grant = session.grant();
         Grant used = grant.earlier(command.fence()).map(grant::used).orElseGet(grant::used);
         Session arrived = session.with(status, context.position()).with(used, context.position());
-        Optional<Launch> launch = launchOf(command, session);
+        Optional<TicketLaunch> launch = launchOf(command, session);
         if (launch.isPresent()) {
             boolean isDesktop = HelperReports.isDesktop(view, launch.get().resource());
-            arrived = arrived.with(Launches.of(session).redeemed(launch.get(), isDesktop), context.position());
+            arrived = arrived.with(SessionLaunches.of(session).redeemed(launch.get(), isDesktop), context.position());
         }
-        Optional<LaunchOrder> order =
-                launch.filter(Launch::viaHelper).map(found -> LaunchOrder.of(found, view.resource(found.resource())));
+        Optional<LaunchOrder> order = launch.filter(TicketLaunch::viaHelper)
+                .map(found -> LaunchOrder.of(found, view.resource(found.resource())));
         List<Event> events = new ArrayList<>();
         events.add(new SessionChanged(arrived, SessionChange.REDEEMED));
         heard(view.host(command.host()).orElseThrow(), command.epoch()).ifPresent(events::add);
         return Ruling.answer(new Redeemed(session.id(), session.user(), order), events.toArray(Event[]::new));
     }
 
-    private static Optional<Launch> launchOf(RedeemTicket command, Session session) {
+    private static Optional<TicketLaunch> launchOf(RedeemTicket command, Session session) {
         return session.launches().flatMap(launches -> launches.ticket(command.fence()));
     }
 

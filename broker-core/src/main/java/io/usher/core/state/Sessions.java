@@ -6,9 +6,9 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.table.DeadlineIndex;
 import io.usher.core.state.table.PagedTable;
@@ -182,7 +182,9 @@ final class Sessions {
     /** Adds the session to its host, and its deadline if it has one. */
     private void enter(Session session) {
         seatsOf(session).add(session);
-        session.launches().flatMap(Launches::nextRelease).ifPresent(time -> reservations.add(time, session.created()));
+        session.launches()
+                .flatMap(SessionLaunches::nextRelease)
+                .ifPresent(time -> reservations.add(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.add(session.leaseEnds(), session.created());
         }
@@ -191,7 +193,7 @@ final class Sessions {
     private void leave(Session session) {
         seatsOf(session).remove(session);
         session.launches()
-                .flatMap(Launches::nextRelease)
+                .flatMap(SessionLaunches::nextRelease)
                 .ifPresent(time -> reservations.remove(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.remove(session.leaseEnds(), session.created());

@@ -12,10 +12,10 @@ import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
 import io.usher.core.state.StateImage;
@@ -173,7 +173,7 @@ final class IndexesMatchARecount implements Invariant {
                                 failing.stream().map(IndexesMatchARecount::forgotten),
                                 image.sessions().stream()
                                         .flatMap(session -> NaiveLaunches.reservations(session).stream())
-                                        .map(Launch::reservedUntil),
+                                        .map(TicketLaunch::reservedUntil),
                                 image.actions().stream()
                                         .filter(Action::isPending)
                                         .map(Action::deadline),

@@ -11,12 +11,12 @@ import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.LaunchIntent;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class NaiveLaunches {
         return counted;
     }
 
-    static List<Launch> reservations(Session session) {
+    static List<TicketLaunch> reservations(Session session) {
         return session.launches().stream()
                 .flatMap(launches -> launches.tickets().stream())
                 .filter(launch -> launch.intent() == LaunchIntent.OPEN)
@@ -141,7 +141,7 @@ final class NaiveLaunches {
     }
 
     private static boolean runs(Session session, ResourceId resource) {
-        Optional<Launches> known =
+        Optional<SessionLaunches> known =
                 session.launches().filter(launches -> launches.reported() || !launches.beganWithoutLaunch());
         return known.isPresent()
                 ? known.get().open().contains(resource)

@@ -11,11 +11,11 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.session.FailedLaunch;
-import io.usher.core.model.session.Launch;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.StateImage;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -53,7 +53,7 @@ final class OnlyOpenResourcesCount implements Invariant {
                 .filter(asked -> isAssigned && asked.returnTo().isEmpty())
                 .ifPresent(asked -> allowed.add(asked.resource()));
         assertThat(allowed).containsAll(NaiveLaunches.counted(after));
-        for (Launch launch : NaiveLaunches.reservations(before)) {
+        for (TicketLaunch launch : NaiveLaunches.reservations(before)) {
             boolean isUnused = after.grant().earlier(launch.fence()).isPresent()
                     || (after.grant().fence().equals(launch.fence())
                             && !after.grant().redeemed());
@@ -84,7 +84,7 @@ final class OnlyOpenResourcesCount implements Invariant {
 
     private static SortedSet<ResourceId> confirmed(Transition t, Session before, OpenResources report) {
         boolean beganWithoutLaunch =
-                before.launches().map(Launches::beganWithoutLaunch).orElse(true);
+                before.launches().map(SessionLaunches::beganWithoutLaunch).orElse(true);
         Optional<ResourceId> unnamedDesktop = before.resource()
                 .flatMap(t.view()::resource)
                 .filter(resource -> beganWithoutLaunch && resource.kind() == ResourceKind.DESKTOP)

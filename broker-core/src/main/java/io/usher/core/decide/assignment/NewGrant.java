@@ -7,8 +7,8 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Grant;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.LaunchIntent;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.BrokerView;
 
 /** Creates the ticket for an assignment, and sets for how long the session keeps its seat without an arrival. */
@@ -38,8 +38,8 @@ final class NewGrant {
     }
 
     /** What the ticket of a grant is for. */
-    Launch launch(Grant grant, Host host, LaunchIntent intent, ResourceId resource) {
+    TicketLaunch launch(Grant grant, Host host, LaunchIntent intent, ResourceId resource) {
         LogTime reservedUntil = grant.expires().plus(view.siteSettings().lostAfter());
-        return new Launch(grant.fence(), intent, resource, reservedUntil, host.hasSessionHelper());
+        return new TicketLaunch(grant.fence(), intent, resource, reservedUntil, host.hasSessionHelper());
     }
 }

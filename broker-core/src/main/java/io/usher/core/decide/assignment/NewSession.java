@@ -29,12 +29,12 @@ import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Grant;
 import io.usher.core.model.session.LaunchIntent;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Seat;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionParts;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
@@ -217,8 +217,9 @@ final class NewSession {
 
     private Session begin(AssignSession command, Resource resource, Host host) {
         Grant grant = QueueAdmission.isAhead(view, command) ? grants.held(host) : grants.of(host);
-        Optional<Launches> launches = host.hasSessionHelper()
-                ? Optional.of(Launches.NONE.issued(grants.launch(grant, host, LaunchIntent.OPEN, resource.id()), grant))
+        Optional<SessionLaunches> launches = host.hasSessionHelper()
+                ? Optional.of(SessionLaunches.NONE.issued(
+                        grants.launch(grant, host, LaunchIntent.OPEN, resource.id()), grant))
                 : Optional.empty();
         return new Session(new SessionParts(
                 new SessionId(context.position()),

@@ -14,14 +14,14 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Grant;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.LaunchIntent;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionSubject;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.List;
@@ -145,8 +145,8 @@ final class Reconnect {
         LaunchIntent intent = command.returnTo()
                 .map(target -> target.reconnect() ? LaunchIntent.RECONNECT : LaunchIntent.RAISE)
                 .orElse(LaunchIntent.OPEN);
-        Launch launch = grants.launch(grant, host, intent, command.resource());
-        return granted.with(Launches.of(session).issued(launch, grant), context.position());
+        TicketLaunch launch = grants.launch(grant, host, intent, command.resource());
+        return granted.with(SessionLaunches.of(session).issued(launch, grant), context.position());
     }
 
     private DecisionRule ruleOf(AssignSession command, Session session, Resource resource) {

@@ -30,7 +30,7 @@ public record LaunchOrder(Kind kind, ResourceId resource, String displayName, St
      *
      * @param resource as it is now; empty if it was deleted
      */
-    public static LaunchOrder of(Launch launch, Optional<Resource> resource) {
+    public static LaunchOrder of(TicketLaunch launch, Optional<Resource> resource) {
         Kind kind = resource.map(found -> kindOf(launch, found)).orElse(Kind.NONE);
         String name = resource.map(found -> found.settings().displayName())
                 .filter(text -> !text.isEmpty())
@@ -40,7 +40,7 @@ public record LaunchOrder(Kind kind, ResourceId resource, String displayName, St
         return new LaunchOrder(kind, launch.resource(), name, command);
     }
 
-    private static Kind kindOf(Launch launch, Resource resource) {
+    private static Kind kindOf(TicketLaunch launch, Resource resource) {
         return switch (launch.intent()) {
             case OPEN -> resource.kind() == ResourceKind.DESKTOP ? Kind.DESKTOP : Kind.APPLICATION;
             case RAISE -> Kind.RAISE;

@@ -25,7 +25,7 @@ public record Session(
         PackedAssignment assignment,
         SessionStatus status,
         LogPosition changed,
-        @AddedLater(level = 4) Optional<Launches> launches) {
+        @AddedLater(level = 4) Optional<SessionLaunches> launches) {
 
     public Session(SessionParts parts) {
         this(
@@ -117,12 +117,12 @@ public record Session(
     }
 
     private Optional<OpenResources> helperResources() {
-        return launches.filter(known -> !known.isWithoutHelper()).map(Launches::open);
+        return launches.filter(known -> !known.isWithoutHelper()).map(SessionLaunches::open);
     }
 
     /** The latest launch that failed in it. */
     public Optional<LaunchFailure> launchFailure() {
-        return launches.flatMap(Launches::failure);
+        return launches.flatMap(SessionLaunches::failure);
     }
 
     /** Whether the name of its user is exactly this. */
@@ -150,7 +150,7 @@ public record Session(
     }
 
     /** The session with other launches, and without the further resources that they no longer hold. */
-    public Session with(Launches newLaunches, LogPosition position) {
+    public Session with(SessionLaunches newLaunches, LogPosition position) {
         List<ResourceId> further =
                 furtherResources().stream().filter(newLaunches::holds).toList();
         Session pruned = further.equals(furtherResources())

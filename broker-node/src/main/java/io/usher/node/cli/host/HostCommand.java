@@ -157,11 +157,11 @@ public final class HostCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .build());
             printer.one(response, response.getHost(), HostTable.at(now()));
+            printHelperHint(response.getHost(), printer);
             if (printer.isForPeople()) {
                 printer.line("");
                 printer.print(SettingsText.table(response, printer));
             }
-            printHelperHint(response.getHost(), printer);
             return ExitCode.DONE;
         }
     }

@@ -23,14 +23,14 @@ import io.usher.core.model.host.Registration;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.FailedLaunch;
-import io.usher.core.model.session.Launch;
 import io.usher.core.model.session.LaunchFailure;
 import io.usher.core.model.session.LaunchIntent;
 import io.usher.core.model.session.LaunchOrder;
-import io.usher.core.model.session.Launches;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionLaunches;
+import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.StateImageBuilder;
 import java.io.ByteArrayInputStream;
@@ -103,17 +103,17 @@ class LaunchCodecTest {
 
     @Test
     void readsLaunchesBackFromASnapshot() throws IOException {
-        List<Launch> tickets = Stream.of(LaunchIntent.values())
-                .map(intent -> new Launch(Samples.FENCE, intent, EDITOR, new LogTime(42), true))
+        List<TicketLaunch> tickets = Stream.of(LaunchIntent.values())
+                .map(intent -> new TicketLaunch(Samples.FENCE, intent, EDITOR, new LogTime(42), true))
                 .toList();
-        Launches full = new Launches(
+        SessionLaunches full = new SessionLaunches(
                 tickets,
                 tickets.subList(0, 1),
                 OPEN,
                 true,
                 true,
                 Optional.of(new LaunchFailure(FAILED, new LogTime(43))));
-        List<Session> sessions = Stream.of(full, Launches.NONE)
+        List<Session> sessions = Stream.of(full, SessionLaunches.NONE)
                 .map(launches -> ModelSamples.session().with(launches, at(990, 0)))
                 .toList();
         StateImage image =

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * @param beganWithoutLaunch whether the host started the session without being told its resource
  * @param failure the latest launch that failed
  */
-public record Launches(
-        List<Launch> tickets,
-        List<Launch> admitted,
+public record SessionLaunches(
+        List<TicketLaunch> tickets,
+        List<TicketLaunch> admitted,
         OpenResources open,
         boolean reported,
         boolean beganWithoutLaunch,
@@ -32,10 +32,10 @@ public record Launches(
     public static final int MAX_ADMITTED = 16;
 
     /** For a new session on a host with the session helper. */
-    public static final Launches NONE =
-            new Launches(List.of(), List.of(), OpenResources.NONE, false, false, Optional.empty());
+    public static final SessionLaunches NONE =
+            new SessionLaunches(List.of(), List.of(), OpenResources.NONE, false, false, Optional.empty());
 
-    public Launches {
+    public SessionLaunches {
         tickets = List.copyOf(tickets);
         admitted = List.copyOf(admitted);
         Range.require("number of unused launches", tickets.size(), 0, Grant.MAX_EARLIER + 1);
@@ -43,10 +43,10 @@ public record Launches(
     }
 
     /** The launches of a session. If it has none yet, all its resources count as open until its helper reports. */
-    public static Launches of(Session session) {
+    public static SessionLaunches of(Session session) {
         return session.launches().orElseGet(() -> {
             OpenResources open = new OpenResources(List.of(), session.resources());
-            return new Launches(List.of(), List.of(), open, false, true, Optional.empty());
+            return new SessionLaunches(List.of(), List.of(), open, false, true, Optional.empty());
         });
     }
 
@@ -58,13 +58,16 @@ public record Launches(
     }
 
     /** The launch of an unused ticket. */
-    public Optional<Launch> ticket(Fence fence) {
+    public Optional<TicketLaunch> ticket(Fence fence) {
         return tickets.stream().filter(launch -> launch.fence().equals(fence)).findFirst();
     }
 
     /** When the next reservation ends. */
     public Optional<LogTime> nextRelease() {
-        return tickets.stream().filter(Launch::opens).map(Launch::reservedUntil).min(LogTime::compareTo);
+        return tickets.stream()
+                .filter(TicketLaunch::opens)
+                .map(TicketLaunch::reservedUntil)
+                .min(LogTime::compareTo);
     }
 
     /** Whether there is no sign that the session runs the helper. */
@@ -73,14 +76,14 @@ public record Launches(
     }
 
     /** Adds the launch of a new grant, and drops those of tickets that the grant makes void. */
-    public Launches issued(Launch launch, Grant grant) {
-        Stream<Launch> valid = tickets.stream()
+    public SessionLaunches issued(TicketLaunch launch, Grant grant) {
+        Stream<TicketLaunch> valid = tickets.stream()
                 .filter(earlier -> grant.earlier(earlier.fence()).isPresent());
         return withTickets(Stream.concat(valid, Stream.of(launch)).toList());
     }
 
     /** Ends the reservations that are due. */
-    public Launches released(LogTime now) {
+    public SessionLaunches released(LogTime now) {
         return withTickets(tickets.stream().map(launch -> launch.at(now)).toList());
     }
 
@@ -89,35 +92,35 @@ public record Launches(
      *
      * @param isDesktop whether its resource is a desktop, which runs without waiting for a window
      */
-    public Launches redeemed(Launch launch, boolean isDesktop) {
-        List<Launch> unused =
+    public SessionLaunches redeemed(TicketLaunch launch, boolean isDesktop) {
+        List<TicketLaunch> unused =
                 tickets.stream().filter(other -> !other.equals(launch)).toList();
         if (!launch.opens()) {
             return withTickets(unused);
         }
-        List<Launch> all = new ArrayList<>(admitted);
+        List<TicketLaunch> all = new ArrayList<>(admitted);
         if (launch.viaHelper()) {
             all.add(launch);
         }
-        List<Launch> latest = all.subList(Math.max(0, all.size() - MAX_ADMITTED), all.size());
-        return new Launches(
+        List<TicketLaunch> latest = all.subList(Math.max(0, all.size() - MAX_ADMITTED), all.size());
+        return new SessionLaunches(
                 unused, latest, open.plus(launch.resource(), isDesktop), reported, beganWithoutLaunch, failure);
     }
 
     /** Records a report of the helper, which must be limited to assigned resources. */
-    public Launches confirmed(OpenResources assigned) {
-        return new Launches(tickets, admitted, assigned, true, beganWithoutLaunch, failure);
+    public SessionLaunches confirmed(OpenResources assigned) {
+        return new SessionLaunches(tickets, admitted, assigned, true, beganWithoutLaunch, failure);
     }
 
     /** Records a failure. Each admitted launch can fail once; any other report changes nothing. */
-    public Launches failed(FailedLaunch report, LogTime now) {
-        List<Launch> others = admitted.stream()
+    public SessionLaunches failed(FailedLaunch report, LogTime now) {
+        List<TicketLaunch> others = admitted.stream()
                 .filter(launch -> !launch.fence().equals(report.fence())
                         || !launch.resource().equals(report.resource()))
                 .toList();
         return others.size() == admitted.size()
                 ? this
-                : new Launches(
+                : new SessionLaunches(
                         tickets,
                         others,
                         open,
@@ -131,12 +134,13 @@ public record Launches(
      *
      * @param latest identity of the latest ticket
      */
-    public Launches restarted(Fence latest) {
-        boolean viaHelper = ticket(latest).filter(Launch::viaHelper).isPresent();
-        return new Launches(tickets, admitted, viaHelper ? OpenResources.NONE : open, false, !viaHelper, failure);
+    public SessionLaunches restarted(Fence latest) {
+        boolean viaHelper = ticket(latest).filter(TicketLaunch::viaHelper).isPresent();
+        return new SessionLaunches(
+                tickets, admitted, viaHelper ? OpenResources.NONE : open, false, !viaHelper, failure);
     }
 
-    private Launches withTickets(List<Launch> unused) {
-        return new Launches(unused, admitted, open, reported, beganWithoutLaunch, failure);
+    private SessionLaunches withTickets(List<TicketLaunch> unused) {
+        return new SessionLaunches(unused, admitted, open, reported, beganWithoutLaunch, failure);
     }
 }

@@ -11,7 +11,8 @@ import io.usher.core.model.resource.ResourceId;
  *     time after which a silent host is lost, as for a lease
  * @param viaHelper whether the host had the session helper when the ticket was issued
  */
-public record Launch(Fence fence, LaunchIntent intent, ResourceId resource, LogTime reservedUntil, boolean viaHelper) {
+public record TicketLaunch(
+        Fence fence, LaunchIntent intent, ResourceId resource, LogTime reservedUntil, boolean viaHelper) {
 
     /** Whether the ticket may start its resource. */
     public boolean opens() {
@@ -19,9 +20,9 @@ public record Launch(Fence fence, LaunchIntent intent, ResourceId resource, LogT
     }
 
     /** The same launch at a later time. Without its reservation it must not start anything. */
-    Launch at(LogTime now) {
+    TicketLaunch at(LogTime now) {
         return opens() && !reservedUntil.isAfter(now)
-                ? new Launch(fence, LaunchIntent.RAISE, resource, reservedUntil, viaHelper)
+                ? new TicketLaunch(fence, LaunchIntent.RAISE, resource, reservedUntil, viaHelper)
                 : this;
     }
 }
