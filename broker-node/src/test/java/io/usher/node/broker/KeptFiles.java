@@ -10,26 +10,29 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** What a site of commit 513e58f left; its README.md says how it was made. */
-public final class KeptFiles {
+/** What a site of a released commit left; the README.md beside the files says how they were made. */
+public enum KeptFiles {
+    RELEASE_513E58F("release-513e58f"),
+    RELEASE_6E275B98("release-6e275b98");
 
-    private static final Path FOLDER =
-            Path.of(System.getProperty("basedir", "."), "src/test/resources/io/usher/node/release-513e58f");
+    private final String folder;
 
-    private KeptFiles() {}
+    KeptFiles(String folder) {
+        this.folder = folder;
+    }
 
     /** One of the files. */
-    public static Path file(String name) {
-        return FOLDER.resolve(name);
+    public Path file(String name) {
+        return Path.of(System.getProperty("basedir", "."), "src/test/resources/io/usher/node", folder, name);
     }
 
     /** What the release answered. */
-    public static JsonElement json(String name) throws IOException {
+    public JsonElement json(String name) throws IOException {
         return JsonParser.parseString(Files.readString(file(name)));
     }
 
     /** Lays the storage directory of broker b1 out. */
-    public static void unpackStore(Path directory) throws IOException {
+    public void unpackStore(Path directory) throws IOException {
         try (InputStream file = Files.newInputStream(file("store.zip"));
                 ZipInputStream zip = new ZipInputStream(file)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

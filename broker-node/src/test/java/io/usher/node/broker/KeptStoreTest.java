@@ -7,18 +7,20 @@ import com.google.gson.JsonParser;
 import io.usher.node.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A broker goes on with the storage directory that a broker of commit 513e58f left. */
+/** A broker goes on with the storage directory that a broker of a released commit left. */
 class KeptStoreTest {
 
     @TempDir
     private Path directory;
 
-    @Test
-    void aBrokerStartsOnItAndServesWhatWasThere() throws Exception {
-        KeptFiles.unpackStore(directory.resolve("b1"));
+    @ParameterizedTest
+    @EnumSource
+    void aBrokerStartsOnItAndServesWhatWasThere(KeptFiles kept) throws Exception {
+        kept.unpackStore(directory.resolve("b1"));
 
         try (LoneBroker broker = LoneBroker.startServing(harbour())) {
             for (String kind : List.of("pool", "resource", "folder")) {
@@ -27,7 +29,7 @@ class KeptStoreTest {
                         .body();
                 assertThat(names(JsonParser.parseString(answer), kind + "s"))
                         .isNotEmpty()
-                        .isEqualTo(names(KeptFiles.json(kind + "-list.json"), kind + "s"));
+                        .isEqualTo(names(kept.json(kind + "-list.json"), kind + "s"));
             }
         }
     }

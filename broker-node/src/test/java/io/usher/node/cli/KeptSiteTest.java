@@ -13,6 +13,7 @@ import io.usher.core.command.FoundSite;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.state.StateImage;
@@ -33,11 +34,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What a site of commit 513e58f left opens whole: its store, a backup and its exported settings. That release's own
+ * What a site of a released commit left opens whole: its store, a backup and its exported settings. That release's own
  * answers lie beside them; the present commands must say all that stands there, and may say more.
  */
 class KeptSiteTest {
@@ -61,12 +64,15 @@ class KeptSiteTest {
             "scaling list",
             "audit list");
 
+    private static final List<String> QUESTIONS_SINCE_LEVEL_3 = List.of("token list", "pool usage");
+
     @TempDir
     private Path folder;
 
-    @Test
-    void theStoreHoldsWhatWasWritten() throws IOException {
-        KeptFiles.unpackStore(folder);
+    @ParameterizedTest
+    @EnumSource
+    void theStoreHoldsWhatWasWritten(KeptFiles kept) throws IOException {
+        kept.unpackStore(folder);
         Peer self = new Peer(new BrokerId("b1"), "127.0.0.1:17401", "127.0.0.1:17402");
         PeerGroup group = new PeerGroup(new SiteId("harbour"), self.id(), List.of(self), Optional.empty());
 
@@ -78,24 +84,26 @@ class KeptSiteTest {
                     .as("the newest snapshot, with commands behind it")
                     .isPositive()
                     .isLessThan(image.applied().index() - 5);
-            saysWhatTheReleaseSaid(image);
+            saysWhatTheReleaseSaid(kept, image, "store-digest.txt");
         }
     }
 
-    @Test
-    void theBackupHoldsWhatWasWritten() throws IOException {
-        try (InputStream backup = Files.newInputStream(KeptFiles.file("site.backup"))) {
-            saysWhatTheReleaseSaid(SnapshotReader.readOfAnySite(backup).image());
+    @ParameterizedTest
+    @EnumSource
+    void theBackupHoldsWhatWasWritten(KeptFiles kept) throws IOException {
+        try (InputStream backup = Files.newInputStream(kept.file("site.backup"))) {
+            saysWhatTheReleaseSaid(kept, SnapshotReader.readOfAnySite(backup).image(), "digest.txt");
         }
     }
 
-    @Test
-    void theExportedSettingsMakeASiteLikeIt() throws IOException {
-        try (SampleBroker broker = new SampleBroker(newSite())) {
-            Run copy = run(broker, "site copy-settings --from-file " + KeptFiles.file("settings.json"));
+    @ParameterizedTest
+    @EnumSource
+    void theExportedSettingsMakeASiteLikeIt(KeptFiles kept) throws IOException {
+        try (SampleBroker broker = new SampleBroker(newSite(levelOf(kept)))) {
+            Run copy = run(broker, "site copy-settings --from-file " + kept.file("settings.json"));
 
             assertThat(copy.exit()).as(copy.err()).isZero();
-            JsonElement written = KeptFiles.json("settings.json");
+            JsonElement written = kept.json("settings.json");
             // The only thing in it that is the other site's own.
             written.getAsJsonObject().getAsJsonObject("site").remove("displayName");
             JsonElement copied =
@@ -104,21 +112,26 @@ class KeptSiteTest {
         }
     }
 
-    private static StateImage newSite() {
+    /** Level-3 settings need a site of that level; older ones must also fit a site of the first. */
+    private static FeatureLevel levelOf(KeptFiles kept) {
+        return kept == KeptFiles.RELEASE_513E58F ? FeatureLevel.FIRST : FeatureLevel.THIRD;
+    }
+
+    private static StateImage newSite(FeatureLevel level) {
         Broker core = Broker.empty();
         core.apply(
                 new CommandContext(new LogPosition(1, 0), new LogTime(1), Optional.empty(), Optional.empty()),
-                new FoundSite(new SiteId("other"), "", SiteSettings.DEFAULTS));
+                new FoundSite(new SiteId("other"), "", SiteSettings.DEFAULTS, level));
         return core.image();
     }
 
-    private static void saysWhatTheReleaseSaid(StateImage image) throws IOException {
+    private static void saysWhatTheReleaseSaid(KeptFiles kept, StateImage image, String digestFile) throws IOException {
         try (SampleBroker broker = new SampleBroker(image)) {
-            for (String question : QUESTIONS) {
+            for (String question : questionsOf(kept)) {
                 Run run = run(broker, question + " -o json");
                 assertThat(run.exit()).as(question + run.err()).isZero();
                 JsonObject written =
-                        KeptFiles.json(question.replace(' ', '-') + ".json").getAsJsonObject();
+                        kept.json(question.replace(' ', '-') + ".json").getAsJsonObject();
                 // Of the answer, not of the site.
                 written.remove("header");
                 assertThat(asFarAs(written, JsonParser.parseString(run.out())))
@@ -127,7 +140,14 @@ class KeptSiteTest {
             }
         }
         assertThat(PolicyReplay.digestOf(image))
-                .isEqualTo(Files.readString(KeptFiles.file("digest.txt")).strip());
+                .isEqualTo(Files.readString(kept.file(digestFile)).strip());
+    }
+
+    private static List<String> questionsOf(KeptFiles kept) {
+        return kept == KeptFiles.RELEASE_513E58F
+                ? QUESTIONS
+                : Stream.concat(QUESTIONS.stream(), QUESTIONS_SINCE_LEVEL_3.stream())
+                        .toList();
     }
 
     /** Leaves out of an answer what a later version added to its objects. */

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Bytes that earlier releases wrote, and the digests of the states in them: from each a snapshot with a row of every
- * kind, from 0.1.0 a log with a random history, from commit 513e58f an entry with every command. Never written anew.
+ * kind, from 0.1.0 a log with a random history, from the later ones an entry with every command. Never written anew.
  */
 class PreviousReleaseTest {
 
     @ParameterizedTest
-    @CsvSource({"release-0.1.0, 1", "release-513e58f, 2"})
+    @CsvSource({"release-0.1.0, 1", "release-513e58f, 2", "release-6e275b98, 3"})
     void readsItsSnapshotAsTheSameStateAndWritesTheSameBytes(String release, int level) throws IOException {
         byte[] snapshot = bytes(release + "/snapshot.hex");
         StateImage image = image(snapshot);
@@ -41,15 +41,16 @@ class PreviousReleaseTest {
         assertThat(again.toByteArray()).isEqualTo(snapshot);
     }
 
-    @Test
-    void writesItsCommandsWithTheSameBytes() throws IOException {
-        byte[] written = bytes("release-513e58f/entry.hex");
+    @ParameterizedTest
+    @CsvSource({"release-513e58f, 2", "release-6e275b98, 3"})
+    void writesItsCommandsWithTheSameBytes(String release, int level) throws IOException {
+        byte[] written = bytes(release + "/entry.hex");
         LogEntryCodec.Entry entry = LogEntryCodec.decode(ByteBuffer.wrap(written));
 
         ByteArrayOutputStream again = new ByteArrayOutputStream();
         again.write(LogEntryCodec.join(
                 entry.proposals().stream().map(CommandCodec::encode).toList()));
-        again.write(LogEntryCodec.stamp(entry.time(), new FeatureLevel(2)));
+        again.write(LogEntryCodec.stamp(entry.time(), new FeatureLevel(level)));
         assertThat(again.toByteArray()).isEqualTo(written);
     }
 

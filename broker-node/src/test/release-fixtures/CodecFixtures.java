@@ -1,0 +1,86 @@
+package io.usher.node.replication.codec;
+
+import io.usher.core.Broker;
+import io.usher.core.command.Command;
+import io.usher.core.command.CommandContext;
+import io.usher.core.command.FoundSite;
+import io.usher.core.history.HistoryGenerator;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.state.StateImage;
+import io.usher.core.state.digest.StateDigest;
+import io.usher.core.transcript.Step;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
+
+/** Writes the files of {@code PreviousReleaseTest} into the folder that its argument names. */
+final class CodecFixtures {
+
+    private static final int HISTORIES = 12;
+    private static final int STEPS = 600;
+    private static final int STEPS_PER_DIGEST = 25;
+
+    public static void main(String[] arguments) throws IOException {
+        Path folder = Path.of(arguments[0]);
+        StateImage image = ModelSamples.image();
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        SnapshotCodec.write(snapshot, image.site().orElseThrow().id(), image);
+        Files.writeString(folder.resolve("snapshot.hex"), wrapped(HexFormat.of().formatHex(snapshot.toByteArray())));
+        Files.writeString(folder.resolve("digests.txt"), "# Of the snapshot.\n" + StateDigest.of(image) + "\n");
+
+        List<Proposal> proposals = Samples.commands().stream()
+                .map(command -> new Proposal(
+                        Optional.of(new RequestId("request-1")), command, Optional.of(AuditSamples.ORIGIN)))
+                .toList();
+        Files.writeString(folder.resolve("entry.hex"), wrapped(entry(proposals, new LogTime(1_700_000_000_000L))));
+
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("histories.gz")))) {
+            for (int seed = 1; seed <= HISTORIES; seed++) {
+                out.write(history(seed).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    /** Lines {@code entry INDEX ORDINAL HEX} and {@code digest DIGEST}, of a site at the release's highest level. */
+    private static String history(int seed) {
+        StringBuilder text = new StringBuilder("history " + seed + "\n");
+        Broker broker = Broker.empty();
+        Command found = new FoundSite(new SiteId("site1"), "", SiteSettings.DEFAULTS, FeatureLevel.highest());
+        HistoryGenerator generator = new HistoryGenerator(seed);
+        for (int count = 1; count <= STEPS; count++) {
+            Step step = generator.next(broker.view());
+            // The first step founds the site at the highest level, whatever the generator chose.
+            Proposal proposal = new Proposal(step.request(), count == 1 ? found : step.command());
+            LogPosition position = step.position();
+            broker.apply(new CommandContext(position, step.proposed(), proposal.request()), proposal.command());
+            text.append("entry %d %d %s\n"
+                    .formatted(position.index(), position.ordinal(), entry(List.of(proposal), step.proposed())));
+            if (count % STEPS_PER_DIGEST == 0) {
+                text.append("digest " + StateDigest.of(broker.image()) + "\n");
+            }
+        }
+        return text.toString();
+    }
+
+    private static String entry(List<Proposal> proposals, LogTime time) {
+        byte[] commands = LogEntryCodec.join(proposals.stream().map(CommandCodec::encode).toList());
+        return HexFormat.of().formatHex(commands)
+                + HexFormat.of().formatHex(LogEntryCodec.stamp(time, FeatureLevel.highest()));
+    }
+
+    private static String wrapped(String hex) {
+        return hex.replaceAll("(.{1,120})", "$1\n");
+    }
+}

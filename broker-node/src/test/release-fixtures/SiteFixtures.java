@@ -1,0 +1,78 @@
+package io.usher.node.cli;
+
+import io.usher.core.PolicyReplay;
+import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.state.StateImage;
+import io.usher.node.cli.site.Backups;
+import io.usher.node.pki.SiteAuthority;
+import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.Peer;
+import io.usher.node.replication.PeerGroup;
+import io.usher.node.replication.StorageSettings;
+import io.usher.node.replication.codec.SnapshotReader;
+import io.usher.node.replication.raft.StoredState;
+import io.usher.node.replication.storage.SurvivingDirectory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Steps of {@code make} that no command offers: ca FOLDER, digest STORE FILE, and answers FOLDER. */
+final class SiteFixtures {
+
+    private static final List<String> COMMANDS = List.of(
+            "site get", "broker list", "role list", "folder list", "pool list", "resource list", "host list",
+            "session list", "binding list", "schedule list", "notification rules", "notification list", "action list",
+            "decision list", "queue list", "scaling list", "audit list", "token list", "pool usage");
+
+    public static void main(String[] arguments) throws IOException {
+        Path folder = Files.createDirectories(Path.of(arguments[1]));
+        switch (arguments[0]) {
+            case "ca" ->
+                SiteAuthority.found(new TlsDirectory(folder), "harbour", "b1", List.of("127.0.0.1"), Instant.now());
+            case "answers" -> writeAnswers(folder);
+            case "digest" -> Files.writeString(Path.of(arguments[2]), digestOfStore(folder) + "\n");
+            default -> throw new IllegalArgumentException("expected ca, digest or answers, found " + arguments[0]);
+        }
+    }
+
+    /** Not always that of the backup, because a broker adds log entries of its own. */
+    private static String digestOfStore(Path store) throws IOException {
+        Peer self = new Peer(new BrokerId("b1"), "127.0.0.1:17401", "127.0.0.1:17402");
+        PeerGroup group = new PeerGroup(new SiteId("harbour"), self.id(), List.of(self), Optional.empty());
+        try (SurvivingDirectory directory =
+                SurvivingDirectory.open(group, new StorageSettings(store, false, 16L << 20))) {
+            return PolicyReplay.digestOf(StoredState.read(directory).image());
+        }
+    }
+
+    /** Asks a broker whose clock is stopped at the time of the backup, so that a test can get the same answers. */
+    private static void writeAnswers(Path folder) throws IOException {
+        StateImage image;
+        try (InputStream backup = Files.newInputStream(folder.resolve("site.backup"))) {
+            image = SnapshotReader.readOfAnySite(backup).image();
+        }
+        Files.writeString(folder.resolve("digest.txt"), PolicyReplay.digestOf(image) + "\n");
+        try (SampleBroker broker = new SampleBroker(image)) {
+            Surroundings surroundings = new Surroundings(
+                    Map.of("USHER_SERVER", broker.address()),
+                    Clock.fixed(broker.now(), ZoneOffset.UTC),
+                    new Run.NoTerminal(),
+                    new Starters(configs -> {}, config -> {}, config -> {}, Backups.ofThisBuild()));
+            for (String command : COMMANDS) {
+                Run run = Run.in(surroundings, (command + " -o json").split(" "));
+                if (run.exit() != 0) {
+                    throw new IllegalStateException(command + " failed: " + run.err());
+                }
+                Files.writeString(folder.resolve(command.replace(' ', '-') + ".json"), run.out());
+            }
+        }
+    }
+}
