@@ -118,10 +118,8 @@
     <test.forks>3</test.forks>
     <!-- Unit tests that run on the newer JDK as well. -->
     <test.newer.classes>**/*Test.java</test.newer.classes>
-    <!-- Tests tagged "desktops" need root, network namespaces and xrdp; those tagged "upgrade" the release before. -->
+    <!-- Tests tagged "desktops" need root, network namespaces and xrdp; those tagged "upgrade" the earlier releases. -->
     <test.excluded.groups>desktops,upgrade</test.excluded.groups>
-    <!-- The installation of the previous release; scripts/upgrade-test names it. -->
-    <usher.previous.home/>
     <test.groups/>
     <!-- Which native code comes along; elsewhere the JDK does its work, more slowly. -->
     <native.classifier>linux-x86_64</native.classifier>
@@ -711,7 +709,7 @@
       </build>
     </profile>
     <profile>
-      <!-- -Pupgrade: only the tests that run the previous release, too; scripts/upgrade-test builds it. -->
+      <!-- -Pupgrade: only the tests that also run earlier releases; scripts/upgrade-test builds those. -->
       <id>upgrade</id>
       <properties>
         <test.groups>upgrade</test.groups>
@@ -727,6 +725,64 @@
         <test.alone.groups>desktops &amp; alone</test.alone.groups>
         <test.excluded.groups/>
       </properties>
+    </profile>
+    <profile>
+      <!-- -Pwith-upgrade: the tests tagged "upgrade" after all others, in the same build. -->
+      <id>with-upgrade</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>upgrade</id>
+                  <goals>
+                    <goal>integration-test</goal>
+                  </goals>
+                  <configuration>
+                    <groups>upgrade</groups>
+                    <forkCount>1</forkCount>
+                    <runOrder>alphabetical</runOrder>
+                    <reportsDirectory>${project.build.directory}/failsafe-reports-upgrade</reportsDirectory>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!--
+        -Pwith-desktops: the same for those tagged "desktops". Each lab has its own namespaces, but one lab fills two
+        cores, and labs share the names of their cgroups, so they run one at a time.
+      -->
+      <id>with-desktops</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>desktops</id>
+                  <goals>
+                    <goal>integration-test</goal>
+                  </goals>
+                  <configuration>
+                    <groups>desktops</groups>
+                    <excludedGroups>benchmark</excludedGroups>
+                    <forkCount>1</forkCount>
+                    <runOrder>alphabetical</runOrder>
+                    <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>

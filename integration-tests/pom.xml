@@ -164,7 +164,6 @@
             <!-- The installation under test: bin/usher and lib. -->
             <usher.home>${project.basedir}/../broker-node/target/usher</usher.home>
             <usher.source>${project.basedir}/..</usher.source>
-            <usher.previous.home>${usher.previous.home}</usher.previous.home>
             <usher.build.jdk>${java.home}</usher.build.jdk>
             <usher.tools>${project.build.directory}/tools/lib/usher-tools.jar</usher.tools>
           </systemPropertyVariables>

@@ -7,6 +7,11 @@
 
 DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool import socat openssl)
 DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
+# For published applications: what a host needs to show them, and some to publish.
+DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)
+# What only the tests need: two more servers, and for lab machines that boot and install the package, its dependencies.
+# shellcheck disable=SC2034 # scripts/test reads it.
+DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser packaged-jre curl findmnt setpriv)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {
@@ -14,13 +19,14 @@ can_run_desktops() {
 }
 
 require_desktop_tools() {
+  local tools=("${DESKTOP_TOOLS[@]}" xorgxrdp)
   [[ "$(id -u)" == 0 ]] || cannot "real desktops need root, for namespaces; start again with sudo"
   can_run_desktops || cannot "this machine forbids new namespaces, so no session hosts can be made on it"
-  confirm_installation "${DESKTOP_TOOLS[@]}" xorgxrdp
+  confirm_installation "${tools[@]}"
   if command -v xrdp >/dev/null && [[ -e /usr/lib/xorg/modules/libxorgxrdp.so ]]; then
-    require_tools "${DESKTOP_TOOLS[@]}"
+    require_tools "${tools[@]}"
   else
-    install_without_services
+    install_without_services "${tools[@]}"
   fi
 }
 
@@ -49,7 +55,7 @@ install_without_services() {
       printf '#!/bin/sh\nexit 101\n' >"$policy"
       chmod 755 "$policy"
     fi
-    require_tools "${DESKTOP_TOOLS[@]}" xorgxrdp
+    require_tools "$@"
   ) || status=$?
   if [[ "$had_xrdp" == false ]] && command -v systemctl >/dev/null && [[ -d /run/systemd/system ]]; then
     systemctl disable --quiet xrdp xrdp-sesman 2>/dev/null || true

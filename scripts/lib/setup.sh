@@ -51,9 +51,13 @@ package_of() {
     ip | ss) echo iproute2 ;;
     node) echo nodejs ;;
     ps | pgrep) echo procps ;;
-    unshare | nsenter) echo util-linux ;;
+    unshare | nsenter | findmnt | setpriv) echo util-linux ;;
     Xvfb) echo xvfb ;;
     xfreerdp) newest_choice freerdp2-x11 freerdp3-x11 ;;
+    freerdp-shadow-cli) newest_choice freerdp2-shadow-x11 freerdp3-shadow-x11 ;;
+    Xvnc) echo tigervnc-standalone-server ;;
+    dbus-daemon) echo dbus ;;
+    packaged-jre) echo default-jre-headless ;;
     xsetroot) echo x11-xserver-utils ;;
     xmessage | xprop) echo x11-utils ;;
     import) echo imagemagick ;;
@@ -126,6 +130,13 @@ has_tool() {
     maven) has_maven ;;
     xfreerdp) command -v xfreerdp >/dev/null || command -v xfreerdp3 >/dev/null ;; # That of freerdp3-x11.
     xorgxrdp) [[ -e /usr/lib/xorg/modules/libxorgxrdp.so ]] ;;
+    freerdp-shadow-cli) command -v freerdp-shadow-cli >/dev/null || command -v freerdp-shadow-cli3 >/dev/null ;;
+    python3) [[ -x /usr/bin/python3 ]] ;; # Users of the lab cannot reach one in the caller's home.
+    fonts-dejavu-core) [[ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ]] ;;
+    systemd) [[ -x /lib/systemd/systemd ]] ;;
+    # One that apt knows of, since Usher's package depends on it.
+    packaged-jre) dpkg-query --show --showformat '${db:Status-Status} ${Provides}\n' |
+      grep '^installed .*java17-runtime-headless' >/dev/null ;;
     *) command -v "$1" >/dev/null ;;
   esac
 }

@@ -2,6 +2,7 @@ package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.usher.core.model.broker.FeatureLevel;
@@ -17,6 +18,7 @@ import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.it.traffic.Workload;
 import io.usher.proto.v1.BrokerServiceGrpc;
+import io.usher.proto.v1.GetSiteResponse;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PromoteBrokerRequest;
 import java.io.IOException;
@@ -29,13 +31,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A site goes from the previous release to this one and back while people work, and forward for good. Needs the
- * previous release, which scripts/upgrade-test builds.
+ * A site goes from each earlier release to this build and back while people work, and forward for good. Needs those
+ * releases, which {@code scripts/upgrade-test} and {@code scripts/test --full} build.
  */
 @Tag("alone")
 @Tag("upgrade")
@@ -46,18 +49,17 @@ class UpgradeIT {
     private static final Workload.Pace STEADY = new Workload.Pace(10, Duration.ofMillis(100));
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CONFLICT = 4;
-    /** The highest of the previous release. */
-    private static final int BEFORE = 2;
 
-    private final Installation previous = Installation.ofPreviousRelease();
     private final Installation present = Installation.ofThisBuild();
     private final List<SteadyCalls.Longest> longest = new ArrayList<>();
 
     @RegisterExtension
     final SiteExtension site = new SiteExtension();
 
-    @Test
-    void rollsThreeBrokersForwardAndBackUnderLoadWithoutAFailedCall() throws IOException {
+    @ParameterizedTest
+    @MethodSource("io.usher.it.EarlierRelease#all")
+    void rollsThreeBrokersForwardAndBackUnderLoadWithoutAFailedCall(EarlierRelease earlier) throws IOException {
+        Installation previous = earlier.installation();
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).from(previous));
         CheckedRun run = site.record(cluster);
         Farm.setUp(run.client(), Pool.newBuilder().setMaxSessionsPerHost(10));
@@ -65,17 +67,15 @@ class UpgradeIT {
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), cluster.endpoints()));
         awaitWork(people);
 
-        roll(cluster, people, present);
-        String status = cluster.run(cluster.broker("b1"), "cluster", "status", "-o", "wide")
-                .output();
-        System.out.println(status);
-        assertThat(status)
-                .contains("feature level " + BEFORE + " (all brokers support " + FeatureLevel.highest()
-                        + ": 'usher site upgrade')");
-        roll(cluster, people, previous);
-        roll(cluster, people, present);
-        CommandResult raised = cluster.run(cluster.broker("b2"), "site", "upgrade", "--yes");
-        assertThat(raised.status()).as(raised.output()).isZero();
+        roll(cluster, people, present, earlier);
+        keepsItsLevel(cluster, earlier);
+        roll(cluster, people, previous, earlier);
+        roll(cluster, people, present, earlier);
+        if (earlier.hasLowerLevel()) {
+            CommandResult raised = cluster.run(cluster.broker("b2"), "site", "upgrade", "--yes");
+            assertThat(raised.status()).as(raised.output()).isZero();
+        }
+        assertThat(levelOf(cluster)).isEqualTo(FeatureLevel.highest());
         awaitWork(people);
         longest.add(people.longest());
         people.close();
@@ -84,7 +84,9 @@ class UpgradeIT {
                 + people.failures().size() + " failed; longest write and read while each broker changed: " + longest);
 
         assertThat(people.failures()).isEmpty();
-        goesBackInVain(cluster);
+        if (earlier.hasLowerLevel()) {
+            goesBackInVain(cluster, earlier);
+        }
         Result result = run.finish();
         assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
@@ -93,8 +95,28 @@ class UpgradeIT {
                 .isZero();
     }
 
+    private static void keepsItsLevel(TestCluster cluster, EarlierRelease earlier) throws IOException {
+        assertThat(levelOf(cluster)).isEqualTo(earlier.level());
+        if (earlier.hasLowerLevel()) {
+            assertThat(cluster.run(cluster.broker("b1"), "cluster", "status", "-o", "wide")
+                            .output())
+                    .contains("feature level " + earlier.level() + " (all brokers support " + FeatureLevel.highest()
+                            + ": 'usher site upgrade')");
+        }
+    }
+
+    private static FeatureLevel levelOf(TestCluster cluster) throws IOException {
+        GetSiteResponse.Builder response = GetSiteResponse.newBuilder();
+        JsonFormat.parser()
+                .merge(
+                        cluster.run(cluster.broker("b1"), "site", "get", "-o", "json")
+                                .output(),
+                        response);
+        return new FeatureLevel(response.getSite().getFeatureLevel());
+    }
+
     /** The secondaries first, and the primary when another one leads. */
-    private void roll(TestCluster cluster, SteadyCalls people, Installation release) {
+    private void roll(TestCluster cluster, SteadyCalls people, Installation release, EarlierRelease earlier) {
         ServerProcess first = cluster.awaitPrimary();
         List<ServerProcess> order = new ArrayList<>(cluster.secondaries());
         order.add(first);
@@ -114,8 +136,8 @@ class UpgradeIT {
             longest.add(people.longest());
             System.out.println("upgrade: " + broker + " changed, " + people.answered() + " calls, "
                     + people.failures().size() + " failed, longest write and read " + longest.get(longest.size() - 1));
-            if (broker == order.get(0) && release.equals(present)) {
-                refusesToRaiseTheLevel(cluster, broker);
+            if (broker == order.get(0) && release.equals(present) && earlier.hasLowerLevel()) {
+                refusesToRaiseTheLevel(cluster, broker, earlier);
             }
         }
     }
@@ -159,18 +181,18 @@ class UpgradeIT {
         });
     }
 
-    private static void refusesToRaiseTheLevel(TestCluster cluster, ServerProcess upgraded) {
+    private static void refusesToRaiseTheLevel(TestCluster cluster, ServerProcess upgraded, EarlierRelease earlier) {
         CommandResult tooEarly = cluster.run(upgraded, "site", "upgrade", "--yes");
         assertThat(tooEarly.status()).as(tooEarly.output()).isEqualTo(CONFLICT);
-        assertThat(tooEarly.output()).contains("level " + BEFORE + ")");
+        assertThat(tooEarly.output()).contains("level " + earlier.level() + ")");
         System.out.println(tooEarly.output()
                 + cluster.run(upgraded, "site", "upgrade", "--dry-run").output());
     }
 
-    private void goesBackInVain(TestCluster cluster) throws IOException {
+    private void goesBackInVain(TestCluster cluster, EarlierRelease earlier) throws IOException {
         ServerProcess b3 = cluster.broker("b3");
         b3.stop();
-        b3.switchTo(previous);
+        b3.switchTo(earlier.installation());
         b3.start();
         assertThat(b3.awaitEnd(PATIENCE)).isNotZero();
         String log = Files.readString(b3.log());
@@ -183,7 +205,7 @@ class UpgradeIT {
         assertThat(log)
                 .containsAnyOf(
                         "the site is at feature level " + FeatureLevel.highest() + ", this version supports 1 to "
-                                + BEFORE,
+                                + earlier.level(),
                         "holds something that this version does not know");
         b3.switchTo(present);
         b3.start();

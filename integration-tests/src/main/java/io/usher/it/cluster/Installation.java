@@ -16,9 +16,6 @@ public record Installation(Path home, Path java) {
     /** System property with the folder; the integration tests get it from the build. */
     public static final String HOME = "usher.home";
 
-    /** System property with the folder of the previous release. */
-    public static final String PREVIOUS_HOME = "usher.previous.home";
-
     private static final String MAIN = "io.usher.node.cli.Main";
 
     public Installation {
@@ -37,17 +34,6 @@ public record Installation(Path home, Path java) {
         }
         return new Installation(
                 Path.of(home).toAbsolutePath().normalize(), Path.of(System.getProperty("java.home"), "bin", "java"));
-    }
-
-    /** Returns the installation of the previous release, run by the same JVM. */
-    public static Installation ofPreviousRelease() {
-        String home = System.getProperty(PREVIOUS_HOME, "");
-        if (home.isEmpty()) {
-            throw new IllegalStateException("expected the folder of the previous release in the system property "
-                    + PREVIOUS_HOME + ", found nothing; run scripts/upgrade-test");
-        }
-        return new Installation(
-                Path.of(home).toAbsolutePath().normalize(), ofThisBuild().java());
     }
 
     /** The file of options that {@code usher server} gives to its JVM. */
@@ -86,7 +72,7 @@ public record Installation(Path home, Path java) {
                 : List.of();
     }
 
-    /** As {@code bin/usher} does it for brokers. The release before has none. */
+    /** As {@code bin/usher} does it for brokers. Release 513e58f has none. */
     private List<String> nativeCode() {
         Path folder = home.resolve("lib").resolve("native");
         return Files.isDirectory(folder)

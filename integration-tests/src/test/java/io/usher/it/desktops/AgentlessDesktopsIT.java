@@ -115,7 +115,7 @@ class AgentlessDesktopsIT {
                 export DISPLAY=:5 HOME=/tmp
                 Xvfb :5 -screen 0 800x600x24 -nolisten tcp -noreset &
                 until xsetroot -solid '#%06x'; do sleep 0.1; done
-                exec freerdp-shadow-cli /port:%d -auth
+                exec "$(command -v freerdp-shadow-cli || command -v freerdp-shadow-cli3)" /port:%d -auth
                 """.formatted(SHADOW_COLOUR, DesktopHost.DOOR_PORT)));
         Waiting.until("the shadow server listens", LIMIT, () -> host.isListening(DesktopHost.DOOR_PORT));
         return host;

@@ -100,6 +100,7 @@ class PortalIT {
 
     /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
     @Test
+    @Tag("benchmark")
     @EnabledIfSystemProperty(named = "usher.desktops", matches = ".+")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void manyDesktopsWorkInTabsAndThroughTheRdpPort() throws Exception {

@@ -1,0 +1,31 @@
+# shellcheck shell=bash
+# Builds the earlier releases that the upgrade tests run. To be sourced after setup.sh, with $root set.
+
+: "${root:?}"
+
+# Builds each release that .usher/releases does not hold yet. Status 1 if one of them cannot be built.
+build_previous_releases() {
+  local commit status=0
+  while read -r commit _; do
+    [[ -f "$root/.usher/releases/$commit/lib/usher-broker-node.jar" ]] || build_release "$commit" || status=1
+  done < <(grep -v '^#' "$root/integration-tests/src/test/previous-releases")
+  return "$status"
+}
+
+# The steps are chained, because set -e does not apply to a function whose status is tested. exec.skip leaves out
+# the portal's RDP client, which brokers do not use, and the class archive, which is void once it has been moved.
+build_release() {
+  local commit="$1" release="$root/.usher/releases/$1" sources="$root/.usher/releases/sources"
+  if ! git -C "$root" cat-file -e "$commit^{commit}" 2>/dev/null; then
+    warn "error: the released commit $commit is not in this clone; run 'git fetch --unshallow'"
+    return 1
+  fi
+  say "== Building release $commit"
+  rm -rf "$sources" "$release" &&
+    mkdir -p "$sources" &&
+    git -C "$root" archive "$commit" | tar -x -C "$sources" &&
+    mvn --batch-mode --quiet --file "$sources/pom.xml" -Dquick -Dmaven.test.skip=true -Dexec.skip=true \
+      -Daether.connector.resumeDownloads=false -pl broker-node -am package </dev/null &&
+    mv "$sources/broker-node/target/usher" "$release" &&
+    rm -rf "$sources"
+}

@@ -1,0 +1,59 @@
+# shellcheck shell=bash
+# Sums up a run of scripts/test from Maven's log and reports. To be sourced with the root as the current folder.
+
+# Prints "class.method: reason" for each skipped test in the given XML reports.
+skipped_in() {
+  (($# > 0)) || return 0
+  awk '
+    function attribute(name) {
+      if (!match($0, " " name "=\"[^\"]*\"")) return ""
+      return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4)
+    }
+    function report(reason) {
+      sub(/^.*Assumption failed: /, "", reason)
+      print test (reason == "" ? "" : ": " reason)
+    }
+    /^ *<testcase / { test = attribute("classname") "." attribute("name") }
+    # The reason for a disabled test is an attribute; that for a failed assumption starts a stack trace.
+    /^ *<skipped/ { report(/Assumption failed: / && !/ message="/ ? $0 : attribute("message")) }
+  ' "$@"
+}
+
+# The skipped tests of all modules.
+skipped_tests() {
+  local reports
+  mapfile -t reports < <(compgen -G '*/target/*-reports*/TEST-*.xml'; compgen -G '*/*/target/*-reports*/TEST-*.xml')
+  skipped_in "${reports[@]}" | sort -u
+}
+
+# Those of them that a full run requires: the desktop, upgrade and browser tests.
+skipped_required_tests() {
+  local reports
+  mapfile -t reports < <(compgen -G 'integration-tests/target/failsafe-reports-*/TEST-*.xml'
+    compgen -G 'integration-tests/target/failsafe-reports/TEST-io.usher.it.browser.*.xml')
+  skipped_in "${reports[@]}" | sort -u
+}
+
+# The integration test classes with a tag.
+classes_tagged() {
+  grep -rlF "@Tag(\"$1\")" integration-tests/src/test/java | sed 's,.*/,,; s,\.java$,,' | sort
+}
+
+# The classes with the tag "desktops" or "upgrade" that left no report, and so did not run.
+classes_without_report() {
+  local class
+  for class in $(classes_tagged "$1"); do
+    compgen -G "integration-tests/target/failsafe-reports-$1/TEST-*.$class.xml" >/dev/null || echo "$class"
+  done
+}
+
+# Prints which tests failed, Maven's counts, and their sum: closing_lines LOG PASSED FAILED SKIPPED. The numbers are
+# added to Maven's, for what it does not count, or counts differently.
+closing_lines() {
+  local counts='^\[[A-Z]+\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$'
+  local failure='^\[ERROR\]   [A-Za-z0-9]+(Test|IT)\b'
+  grep -E "$failure|$counts|^\[[A-Z]+\] Total time:" "$1" | cut -c 1-300 || true
+  { grep -E "$counts" "$1" || true; } | tr -d ',' | awk -v passed="$2" -v failed="$3" -v skipped="$4" '
+    { passed += $4 - $6 - $8 - $10; failed += $6 + $8; skipped += $10 }
+    END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }'
+}
