@@ -47,6 +47,16 @@ classes_without_report() {
   done
 }
 
+# Prints how many tests passed, failed and were skipped, from a log of Python's unittest.
+python_counts() {
+  awk '
+    function count(name) { return match($0, "[( ]" name "=[0-9]+") ? substr($0, RSTART + length(name) + 2) + 0 : 0 }
+    /^Ran [0-9]+ tests? in / { run = $2 }
+    /^(OK|FAILED)( \(|$)/ { failed = count("failures") + count("errors"); skipped = count("skipped") }
+    END { printf "%d %d %d\n", run - failed - skipped, failed, skipped }
+  ' "$1"
+}
+
 # Prints which tests failed, Maven's counts, and their sum: closing_lines LOG PASSED FAILED SKIPPED. The numbers are
 # added to Maven's, for what it does not count, or counts differently.
 closing_lines() {
