@@ -7,7 +7,7 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,15 +40,15 @@ final class HelperReports {
         if (!entry.hasHelperReport()) {
             return session;
         }
-        SessionLaunches before = SessionLaunches.of(session);
+        TrackedLaunches before = TrackedLaunches.of(session);
         // A helper keeps running in its session after it was removed from the host.
         if (!host.hasSessionHelper() && before.isWithoutHelper()) {
             return session;
         }
-        SessionLaunches open = entry.openResources()
+        TrackedLaunches open = entry.openResources()
                 .map(report -> before.confirmed(assigned(session, report)))
                 .orElse(before);
-        SessionLaunches after = entry.failedLaunch()
+        TrackedLaunches after = entry.failedLaunch()
                 .map(report -> open.failed(report, context.now()))
                 .orElse(open);
         return after.equals(before) ? session : session.with(after, context.position());
@@ -70,7 +70,7 @@ final class HelperReports {
 
     /** A helper that started the desktop without a launch does not know which resource it is. */
     private static boolean isUnnamed(Session session, ResourceId desktop) {
-        return SessionLaunches.of(session).beganWithoutLaunch()
+        return TrackedLaunches.of(session).beganWithoutLaunch()
                 && session.resource().equals(Optional.of(desktop));
     }
 }

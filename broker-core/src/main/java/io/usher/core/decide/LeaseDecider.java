@@ -20,9 +20,9 @@ import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
 import io.usher.core.model.session.SessionId;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +117,7 @@ final class LeaseDecider {
         for (Session before : due) {
             Session session = changed.getOrDefault(before.id(), before);
             if (session.state() != SessionState.ENDED) {
-                SessionLaunches left = SessionLaunches.of(session).released(context.now());
+                TrackedLaunches left = TrackedLaunches.of(session).released(context.now());
                 events.add(new SessionChanged(session.with(left, context.position()), SessionChange.RELEASED));
             }
         }

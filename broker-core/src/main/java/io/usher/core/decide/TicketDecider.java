@@ -20,10 +20,10 @@ import io.usher.core.model.session.Grant;
 import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.OpenTicket;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.TicketLaunch;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +135,7 @@ final class TicketDecider {
         Optional<TicketLaunch> launch = launchOf(command, session);
         if (launch.isPresent()) {
             boolean isDesktop = HelperReports.isDesktop(view, launch.get().resource());
-            arrived = arrived.with(SessionLaunches.of(session).redeemed(launch.get(), isDesktop), context.position());
+            arrived = arrived.with(TrackedLaunches.of(session).redeemed(launch.get(), isDesktop), context.position());
         }
         Optional<LaunchOrder> order = launch.filter(TicketLaunch::viaHelper)
                 .map(found -> LaunchOrder.of(found, view.resource(found.resource())));

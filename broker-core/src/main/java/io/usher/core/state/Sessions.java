@@ -8,8 +8,8 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.table.DeadlineIndex;
 import io.usher.core.state.table.PagedTable;
 import java.util.Collection;
@@ -183,7 +183,7 @@ final class Sessions {
     private void enter(Session session) {
         seatsOf(session).add(session);
         session.launches()
-                .flatMap(SessionLaunches::nextRelease)
+                .flatMap(TrackedLaunches::nextRelease)
                 .ifPresent(time -> reservations.add(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.add(session.leaseEnds(), session.created());
@@ -193,7 +193,7 @@ final class Sessions {
     private void leave(Session session) {
         seatsOf(session).remove(session);
         session.launches()
-                .flatMap(SessionLaunches::nextRelease)
+                .flatMap(TrackedLaunches::nextRelease)
                 .ifPresent(time -> reservations.remove(time, session.created()));
         if (session.state() == SessionState.PENDING) {
             deadlines.remove(session.leaseEnds(), session.created());

@@ -14,9 +14,9 @@ import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.LaunchIntent;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.TicketLaunch;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ final class NaiveLaunches {
     }
 
     private static boolean runs(Session session, ResourceId resource) {
-        Optional<SessionLaunches> known =
+        Optional<TrackedLaunches> known =
                 session.launches().filter(launches -> launches.reported() || !launches.beganWithoutLaunch());
         return known.isPresent()
                 ? known.get().open().contains(resource)

@@ -70,6 +70,15 @@ final class NotificationsAreToldOnce implements Invariant {
         List<Host> hosts = image.hosts().stream()
                 .filter(host -> condition.pool().map(host.pool()::equals).orElse(true))
                 .toList();
+        if (condition.measure() == NotificationMeasure.STOPPED_SCHEDULES) {
+            return (int) image.schedules().stream()
+                    .filter(schedule -> condition
+                            .pool()
+                            .map(schedule.settings().pool()::equals)
+                            .orElse(true))
+                    .filter(schedule -> schedule.progress().givenUp())
+                    .count();
+        }
         if (condition.measure() == NotificationMeasure.LOST_HOSTS) {
             return (int) hosts.stream().filter(host -> !host.isUp()).count();
         }

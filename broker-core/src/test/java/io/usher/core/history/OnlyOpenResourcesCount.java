@@ -13,9 +13,9 @@ import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.session.FailedLaunch;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.TicketLaunch;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.StateImage;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -84,7 +84,7 @@ final class OnlyOpenResourcesCount implements Invariant {
 
     private static SortedSet<ResourceId> confirmed(Transition t, Session before, OpenResources report) {
         boolean beganWithoutLaunch =
-                before.launches().map(SessionLaunches::beganWithoutLaunch).orElse(true);
+                before.launches().map(TrackedLaunches::beganWithoutLaunch).orElse(true);
         Optional<ResourceId> unnamedDesktop = before.resource()
                 .flatMap(t.view()::resource)
                 .filter(resource -> beganWithoutLaunch && resource.kind() == ResourceKind.DESKTOP)

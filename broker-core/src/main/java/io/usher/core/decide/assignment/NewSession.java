@@ -34,10 +34,10 @@ import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Seat;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionParts;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.model.session.VerdictCount;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
@@ -217,8 +217,8 @@ final class NewSession {
 
     private Session begin(AssignSession command, Resource resource, Host host) {
         Grant grant = QueueAdmission.isAhead(view, command) ? grants.held(host) : grants.of(host);
-        Optional<SessionLaunches> launches = host.hasSessionHelper()
-                ? Optional.of(SessionLaunches.NONE.issued(
+        Optional<TrackedLaunches> launches = host.hasSessionHelper()
+                ? Optional.of(TrackedLaunches.NONE.issued(
                         grants.launch(grant, host, LaunchIntent.OPEN, resource.id()), grant))
                 : Optional.empty();
         return new Session(new SessionParts(

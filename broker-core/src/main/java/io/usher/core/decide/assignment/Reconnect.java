@@ -18,10 +18,10 @@ import io.usher.core.model.session.LaunchIntent;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionSubject;
 import io.usher.core.model.session.TicketLaunch;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.List;
@@ -146,7 +146,7 @@ final class Reconnect {
                 .map(target -> target.reconnect() ? LaunchIntent.RECONNECT : LaunchIntent.RAISE)
                 .orElse(LaunchIntent.OPEN);
         TicketLaunch launch = grants.launch(grant, host, intent, command.resource());
-        return granted.with(SessionLaunches.of(session).issued(launch, grant), context.position());
+        return granted.with(TrackedLaunches.of(session).issued(launch, grant), context.position());
     }
 
     private DecisionRule ruleOf(AssignSession command, Session session, Resource resource) {

@@ -25,7 +25,7 @@ public record Session(
         PackedAssignment assignment,
         SessionStatus status,
         LogPosition changed,
-        @AddedLater(level = 4) Optional<SessionLaunches> launches) {
+        @AddedLater(level = 4) Optional<TrackedLaunches> launches) {
 
     public Session(SessionParts parts) {
         this(
@@ -117,12 +117,12 @@ public record Session(
     }
 
     private Optional<OpenResources> helperResources() {
-        return launches.filter(known -> !known.isWithoutHelper()).map(SessionLaunches::open);
+        return launches.filter(known -> !known.isWithoutHelper()).map(TrackedLaunches::open);
     }
 
     /** The latest launch that failed in it. */
     public Optional<LaunchFailure> launchFailure() {
-        return launches.flatMap(SessionLaunches::failure);
+        return launches.flatMap(TrackedLaunches::failure);
     }
 
     /** Whether the name of its user is exactly this. */
@@ -150,7 +150,7 @@ public record Session(
     }
 
     /** The session with other launches, and without the further resources that they no longer hold. */
-    public Session with(SessionLaunches newLaunches, LogPosition position) {
+    public Session with(TrackedLaunches newLaunches, LogPosition position) {
         List<ResourceId> further =
                 furtherResources().stream().filter(newLaunches::holds).toList();
         Session pruned = further.equals(furtherResources())

@@ -16,7 +16,7 @@ public record SessionParts(
         Grant grant,
         SessionStatus status,
         LogPosition changed,
-        @AddedLater(level = 4) Optional<SessionLaunches> launches) {
+        @AddedLater(level = 4) Optional<TrackedLaunches> launches) {
 
     /** The parts of a session without launches. */
     public SessionParts(

@@ -29,8 +29,8 @@ import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionLaunches;
 import io.usher.core.model.session.TicketLaunch;
+import io.usher.core.model.session.TrackedLaunches;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.StateImageBuilder;
 import java.io.ByteArrayInputStream;
@@ -106,14 +106,14 @@ class LaunchCodecTest {
         List<TicketLaunch> tickets = Stream.of(LaunchIntent.values())
                 .map(intent -> new TicketLaunch(Samples.FENCE, intent, EDITOR, new LogTime(42), true))
                 .toList();
-        SessionLaunches full = new SessionLaunches(
+        TrackedLaunches full = new TrackedLaunches(
                 tickets,
                 tickets.subList(0, 1),
                 OPEN,
                 true,
                 true,
                 Optional.of(new LaunchFailure(FAILED, new LogTime(43))));
-        List<Session> sessions = Stream.of(full, SessionLaunches.NONE)
+        List<Session> sessions = Stream.of(full, TrackedLaunches.NONE)
                 .map(launches -> ModelSamples.session().with(launches, at(990, 0)))
                 .toList();
         StateImage image =

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param beganWithoutLaunch whether the host started the session without being told its resource
  * @param failure the latest launch that failed
  */
-public record SessionLaunches(
+public record TrackedLaunches(
         List<TicketLaunch> tickets,
         List<TicketLaunch> admitted,
         OpenResources open,
@@ -32,10 +32,10 @@ public record SessionLaunches(
     public static final int MAX_ADMITTED = 16;
 
     /** For a new session on a host with the session helper. */
-    public static final SessionLaunches NONE =
-            new SessionLaunches(List.of(), List.of(), OpenResources.NONE, false, false, Optional.empty());
+    public static final TrackedLaunches NONE =
+            new TrackedLaunches(List.of(), List.of(), OpenResources.NONE, false, false, Optional.empty());
 
-    public SessionLaunches {
+    public TrackedLaunches {
         tickets = List.copyOf(tickets);
         admitted = List.copyOf(admitted);
         Range.require("number of unused launches", tickets.size(), 0, Grant.MAX_EARLIER + 1);
@@ -43,10 +43,10 @@ public record SessionLaunches(
     }
 
     /** The launches of a session. If it has none yet, all its resources count as open until its helper reports. */
-    public static SessionLaunches of(Session session) {
+    public static TrackedLaunches of(Session session) {
         return session.launches().orElseGet(() -> {
             OpenResources open = new OpenResources(List.of(), session.resources());
-            return new SessionLaunches(List.of(), List.of(), open, false, true, Optional.empty());
+            return new TrackedLaunches(List.of(), List.of(), open, false, true, Optional.empty());
         });
     }
 
@@ -76,14 +76,14 @@ public record SessionLaunches(
     }
 
     /** Adds the launch of a new grant, and drops those of tickets that the grant makes void. */
-    public SessionLaunches issued(TicketLaunch launch, Grant grant) {
+    public TrackedLaunches issued(TicketLaunch launch, Grant grant) {
         Stream<TicketLaunch> valid = tickets.stream()
                 .filter(earlier -> grant.earlier(earlier.fence()).isPresent());
         return withTickets(Stream.concat(valid, Stream.of(launch)).toList());
     }
 
     /** Ends the reservations that are due. */
-    public SessionLaunches released(LogTime now) {
+    public TrackedLaunches released(LogTime now) {
         return withTickets(tickets.stream().map(launch -> launch.at(now)).toList());
     }
 
@@ -92,7 +92,7 @@ public record SessionLaunches(
      *
      * @param isDesktop whether its resource is a desktop, which runs without waiting for a window
      */
-    public SessionLaunches redeemed(TicketLaunch launch, boolean isDesktop) {
+    public TrackedLaunches redeemed(TicketLaunch launch, boolean isDesktop) {
         List<TicketLaunch> unused =
                 tickets.stream().filter(other -> !other.equals(launch)).toList();
         if (!launch.opens()) {
@@ -103,24 +103,24 @@ public record SessionLaunches(
             all.add(launch);
         }
         List<TicketLaunch> latest = all.subList(Math.max(0, all.size() - MAX_ADMITTED), all.size());
-        return new SessionLaunches(
+        return new TrackedLaunches(
                 unused, latest, open.plus(launch.resource(), isDesktop), reported, beganWithoutLaunch, failure);
     }
 
     /** Records a report of the helper, which must be limited to assigned resources. */
-    public SessionLaunches confirmed(OpenResources assigned) {
-        return new SessionLaunches(tickets, admitted, assigned, true, beganWithoutLaunch, failure);
+    public TrackedLaunches confirmed(OpenResources assigned) {
+        return new TrackedLaunches(tickets, admitted, assigned, true, beganWithoutLaunch, failure);
     }
 
     /** Records a failure. Each admitted launch can fail once; any other report changes nothing. */
-    public SessionLaunches failed(FailedLaunch report, LogTime now) {
+    public TrackedLaunches failed(FailedLaunch report, LogTime now) {
         List<TicketLaunch> others = admitted.stream()
                 .filter(launch -> !launch.fence().equals(report.fence())
                         || !launch.resource().equals(report.resource()))
                 .toList();
         return others.size() == admitted.size()
                 ? this
-                : new SessionLaunches(
+                : new TrackedLaunches(
                         tickets,
                         others,
                         open,
@@ -134,13 +134,13 @@ public record SessionLaunches(
      *
      * @param latest identity of the latest ticket
      */
-    public SessionLaunches restarted(Fence latest) {
+    public TrackedLaunches restarted(Fence latest) {
         boolean viaHelper = ticket(latest).filter(TicketLaunch::viaHelper).isPresent();
-        return new SessionLaunches(
+        return new TrackedLaunches(
                 tickets, admitted, viaHelper ? OpenResources.NONE : open, false, !viaHelper, failure);
     }
 
-    private SessionLaunches withTickets(List<TicketLaunch> unused) {
-        return new SessionLaunches(unused, admitted, open, reported, beganWithoutLaunch, failure);
+    private TrackedLaunches withTickets(List<TicketLaunch> unused) {
+        return new TrackedLaunches(unused, admitted, open, reported, beganWithoutLaunch, failure);
     }
 }
