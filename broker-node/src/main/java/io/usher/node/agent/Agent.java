@@ -89,12 +89,8 @@ public final class Agent implements AutoCloseable {
         this.verifier = new TicketVerifier(settings.host().id(), key);
         this.presence = Presence.of(settings);
         RefusedSessions refusedSessions = new RefusedSessions();
-        this.helpers = new SessionHelpers(
-                settings.xrdp(),
-                parts,
-                loop,
-                presence,
-                new SessionHelpers.Wiring(this::isAnyUnreported, this::look, this::step));
+        SessionHelpers.Wiring launches = new SessionHelpers.Wiring(this::isAnyUnreported, this::look, this::step);
+        this.helpers = new SessionHelpers(settings.xrdp(), parts, loop, presence, launches);
         this.registration = RegistrationMessage.of(settings.host(), key, parts, helpers);
         Redemptions.Wiring arrivals = new Redemptions.Wiring(
                 loop::later,

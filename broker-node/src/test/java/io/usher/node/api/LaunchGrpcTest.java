@@ -24,7 +24,6 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry.State;
 import io.usher.proto.v1.ConnectResponse;
-import io.usher.proto.v1.ConnectResponse.Launch.Kind;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
 import io.usher.proto.v1.Decision;
 import io.usher.proto.v1.ExplainDecisionRequest;
@@ -32,6 +31,8 @@ import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.Host;
+import io.usher.proto.v1.Launch;
+import io.usher.proto.v1.Launch.Kind;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.Session;
@@ -86,7 +87,7 @@ class LaunchGrpcTest {
         assertThat(first.getHostOpensResource()).isTrue();
         assertThat(first.getRdpFile()).doesNotContain("alternate shell");
         assertThat(result.getLaunch())
-                .isEqualTo(ConnectResponse.Launch.newBuilder()
+                .isEqualTo(Launch.newBuilder()
                         .setKind(Kind.KIND_APPLICATION)
                         .setResource(EDITOR)
                         .setDisplayName("Text editor")

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.proto.v1.ConnectRequest.FailedLaunch;
-import io.usher.proto.v1.ConnectResponse.Launch;
+import io.usher.proto.v1.Launch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

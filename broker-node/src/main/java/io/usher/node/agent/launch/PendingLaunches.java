@@ -1,6 +1,6 @@
 package io.usher.node.agent.launch;
 
-import io.usher.proto.v1.ConnectResponse.Launch;
+import io.usher.proto.v1.Launch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.usher.node.agent.session.XDisplay;
 import io.usher.proto.v1.ConnectRequest.FailedLaunch;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
 import io.usher.proto.v1.ConnectRequest.OpenResources;
-import io.usher.proto.v1.ConnectResponse.Launch;
+import io.usher.proto.v1.Launch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

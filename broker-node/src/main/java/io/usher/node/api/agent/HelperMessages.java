@@ -20,6 +20,7 @@ import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.Launch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,8 +38,8 @@ final class HelperMessages {
     /** Maximum size of all reports in one inventory, so that it fits into an entry of the log. */
     static final int MAX_REPORT_BYTES = 512 << 10;
 
-    private static final EnumMapping<LaunchOrder.Kind, ConnectResponse.Launch.Kind> KINDS =
-            EnumMapping.of(LaunchOrder.Kind.class, ConnectResponse.Launch.Kind.class, "KIND_");
+    private static final EnumMapping<LaunchOrder.Kind, Launch.Kind> KINDS =
+            EnumMapping.of(LaunchOrder.Kind.class, Launch.Kind.class, "KIND_");
 
     private HelperMessages() {}
 
@@ -72,7 +73,7 @@ final class HelperMessages {
     static ConnectResponse.RedeemResult withLaunch(
             ConnectResponse.RedeemResult admitted, LaunchOrder order, boolean applicationsOnly) {
         return admitted.toBuilder()
-                .setLaunch(ConnectResponse.Launch.newBuilder()
+                .setLaunch(Launch.newBuilder()
                         .setKind(KINDS.toProto(order.kind()))
                         .setResource(Names.of(order.resource()))
                         .setDisplayName(order.displayName())
