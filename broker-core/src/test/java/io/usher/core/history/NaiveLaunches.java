@@ -34,7 +34,7 @@ final class NaiveLaunches {
     static SortedSet<ResourceId> counted(Session session) {
         SortedSet<ResourceId> counted = new TreeSet<>();
         if (session.launches().isEmpty()) {
-            session.subject().resource().ifPresent(counted::add);
+            counted.addAll(session.subject().resource().stream().toList());
             counted.addAll(session.subject().furtherResources());
         } else {
             counted.addAll(session.launches().get().open().running());

@@ -2,7 +2,6 @@ package io.usher.node.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import com.google.protobuf.TextFormat;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
@@ -105,7 +104,7 @@ class LaunchRoutesTest {
     }
 
     private AssignSessionRequest latestRequest() {
-        return Iterables.getLast(portal.site.assignments);
+        return portal.site.assignments.get(portal.site.assignments.size() - 1);
     }
 
     private JsonObject call(String route, JsonObject body) throws IOException, InterruptedException {

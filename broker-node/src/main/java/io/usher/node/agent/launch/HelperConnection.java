@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -73,18 +72,23 @@ final class HelperConnection {
             int start = 0;
             for (int end = 0; end < buffer.position(); end++) {
                 if (buffer.get(end) == '\n') {
-                    byte[] line = Arrays.copyOfRange(buffer.array(), start, end);
-                    state = HelperProtocol.parse(line).or(() -> state);
+                    state = HelperProtocol.parse(copy(buffer, start, end)).or(() -> state);
                     start = end + 1;
                 }
             }
-            partial = Arrays.copyOfRange(buffer.array(), start, buffer.position());
+            partial = copy(buffer, start, buffer.position());
             if (partial.length == MAX_LINE_BYTES) {
                 throw new IOException("message longer than " + MAX_LINE_BYTES + " bytes");
             }
         } catch (IOException e) {
             fail(e);
         }
+    }
+
+    private static byte[] copy(ByteBuffer buffer, int start, int end) {
+        byte[] bytes = new byte[end - start];
+        buffer.get(start, bytes);
+        return bytes;
     }
 
     /** Sends a request unless this connection has carried it already. */

@@ -53,7 +53,7 @@ class SesmanFilesTest {
             machine.program(program, "");
         }
         helper = machine.file("lib/session/usher-session", "");
-        for (Path path = helper; !path.equals(folder); path = path.getParent()) {
+        for (Path path = helper; path != null && !path.equals(folder); path = path.getParent()) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         machine.file("etc/xrdp/sesman.ini", BEFORE);
