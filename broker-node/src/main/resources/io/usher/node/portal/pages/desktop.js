@@ -39,7 +39,8 @@ await setUpToolbar(screen, () => onChange());
 setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
 for (;;) {
   const reason = await work().catch(reasonOf);
-  if (reason !== "switched") {
+  const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
+  if (!goesOn) {
     await tellEnd(reason);
   }
   showProgress(text("connecting"));

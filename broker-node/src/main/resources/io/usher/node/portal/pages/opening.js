@@ -17,6 +17,8 @@ const REPORT_TIMEOUT = 5_000;
 // Reasons for which a connection ends: the session is gone, or it runs without this page.
 const GONE = ["ended", "ending", "not_started"];
 const DETACHED = ["taken_over", "disconnected"];
+// Reasons for which the brokers refuse the return to a session.
+const NO_RETURN = ["session_not_found", "host_is_lost"];
 
 /**
  * By resource id; undefined for a resource that has no tile.
@@ -83,11 +85,13 @@ export class Opening {
     }
   }
 
-  /** Lets the next request start a new session, unless the user only asked to continue one. */
+  /** Gives up the session that the page has shown, if any, so that it gets a new one. Returns whether it had one. */
   sessionLost() {
-    if (this.#target.reconnect) {
-      this.#startOver();
+    if (!this.#target.reconnect) {
+      return false;
     }
+    this.#startOver();
+    return true;
   }
 
   /**
@@ -135,7 +139,7 @@ export class Opening {
    */
   end(reason) {
     const words = this.#explain(reason);
-    if (GONE.includes(reason) || reason === "session_not_found") {
+    if (GONE.includes(reason) || NO_RETURN.includes(reason)) {
       this.#startOver();
     }
     required("failure").hidden = true;
@@ -146,8 +150,8 @@ export class Opening {
 
   /** @param {string} reason */
   #explain(reason) {
-    if (reason === "session_not_found") {
-      return [text("notRunning"), problem(reason), text("startAgain")];
+    if (NO_RETURN.includes(reason)) {
+      return [text(reason === "host_is_lost" ? "notConnected" : "notRunning"), problem(reason), text("startAgain")];
     }
     // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
     if (GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
