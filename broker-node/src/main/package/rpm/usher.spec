@@ -9,7 +9,7 @@ Requires: (java-17-headless or java-21-headless or java-25-headless or java-head
 Requires: bash, coreutils, grep, sed
 Requires(pre): shadow-utils
 Recommends: bash-completion, openssl
-Suggests: xrdp, iproute, xprop, python3, openbox, tint2, wmctrl, zenity
+Suggests: xrdp, iproute, xprop, python3, openbox, tint2, wmctrl, zenity, librsvg2-tools
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no
 

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An {@code usher agent} in a process of its own, whose sessions exist only in it. */
+/** An {@code usher agent} in a process of its own. */
 public final class AgentProcess implements AutoCloseable {
 
     private final OsProcess process;
@@ -24,7 +26,7 @@ public final class AgentProcess implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts one whose sessions exist only in it.
      *
      * @param folder for its configuration and log, of the site
      * @param settings beyond what it needs; with {@code simulate.hosts} above one, hosts have a number behind the id
@@ -34,8 +36,21 @@ public final class AgentProcess implements AutoCloseable {
         Map<String, String> all = new TreeMap<>(settings);
         all.put("host.id", host);
         all.put("host.pool", pool);
-        all.put("host.endpoint", "127.0.0.1:" + FreePorts.next(1));
         all.put("source", "simulate");
+        return start(cluster, folder, all, List.of());
+    }
+
+    /** Starts the agent of this machine for the pool "office"; it looks for applications in these XDG directories. */
+    public static AgentProcess ofThisMachine(TestCluster cluster, Path folder, String host, String dataDirectories) {
+        Map<String, String> settings = Map.of("host.id", host, "host.pool", "office", "source", "xrdp");
+        return start(cluster, folder, settings, List.of("env", "XDG_DATA_DIRS=" + dataDirectories));
+    }
+
+    private static AgentProcess start(
+            TestCluster cluster, Path folder, Map<String, String> settings, List<String> prefix) {
+        Map<String, String> all = new TreeMap<>(settings);
+        String host = Objects.requireNonNull(all.get("host.id"));
+        all.put("host.endpoint", "127.0.0.1:" + FreePorts.next(1));
         all.put(
                 "brokers",
                 cluster.endpoints().stream()
@@ -47,10 +62,11 @@ public final class AgentProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + configuration, e);
         }
-        List<String> command = Installation.ofThisBuild()
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(Installation.ofThisBuild()
                 .command(
                         List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m"),
-                        List.of("agent", "--config", configuration.toString()));
+                        List.of("agent", "--config", configuration.toString())));
         return new AgentProcess(OsProcess.start(host, command, folder.resolve(host + ".log")));
     }
 

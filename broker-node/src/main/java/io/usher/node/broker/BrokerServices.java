@@ -136,12 +136,9 @@ final class BrokerServices {
                 new LogonGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
-        SiteServices services = new SiteServices(
-                new SiteId(parts.config().siteId()),
-                new Health(),
-                door,
-                Optional.of(gate),
-                AllServices.of(calls, watches, own));
+        SiteId site = new SiteId(parts.config().siteId());
+        SiteServices services =
+                new SiteServices(site, new Health(), door, Optional.of(gate), AllServices.of(calls, watches, own));
         ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
         // Closed before the server, which waits for its calls: streams do not end by themselves.
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /** Splits text into words by the quoting rules of a POSIX shell. Expands nothing, and knows no operators. */
 public final class ShellWords {
     private static final Pattern PART = Pattern.compile(
-            "(?<space>\\s++)|'(?<single>[^']*+)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(?<escaped>.)|[^\\s'\"\\\\]++",
+            "(?<space>\\s++)|'(?<single>[^']*+)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\""
+                    + "|\\\\(?<escaped>.)|[^\\s'\"\\\\]++",
             Pattern.DOTALL);
     private static final Pattern ESCAPE_IN_QUOTES = Pattern.compile("\\\\([\"`$\\\\])");
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
  * @param application id of a .desktop file that they need as well; empty for none
  */
 record ApplicationCheck(String program, String application) {
+    private static final String SETUP = "usher host setup";
 
     CompletionStage<CheckApplicationResponse.Builder> run(HostSurvey survey, List<Host> hosts, Deadline deadline) {
         ApplicationQuestion question = ApplicationQuestion.newBuilder()
@@ -58,9 +59,10 @@ record ApplicationCheck(String program, String application) {
         Map.Entry<HostId, String> first = Collections.min(
                 problems.entrySet(),
                 Comparator.comparing(problem -> problem.getKey().value()));
+        String cause = first.getValue().replaceAll("[\\p{Cc}\\p{Cf}]", "?");
         return "No session helper on " + HostSamples.describe(problems.keySet())
                 + ". Without it, an application has no window manager, and a user who already has a session gets that"
-                + " session instead. On xrdp hosts, run 'usher host setup'. Cause on " + first.getKey() + ": "
-                + first.getValue().replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+                + " session instead." + (cause.contains(SETUP) ? "" : " On xrdp hosts, run '" + SETUP + "'.")
+                + " Cause on " + first.getKey() + ": " + cause;
     }
 }

@@ -2,7 +2,6 @@ package io.usher.node.cli.session;
 
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.ExitCode;
-import io.usher.node.cli.ShellWord;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientOptions;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -11,6 +10,7 @@ import io.usher.node.cli.option.RepeatableCommand;
 import io.usher.node.cli.output.AssignmentText;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.files.ShellWords;
 import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -198,8 +198,8 @@ public final class AssignCommand extends RepeatableCommand {
     /** The ticket travels as the routing token of RDP, which the agent's door reads before it connects a client. */
     private String connectCommand(Assignment assignment) {
         String token = ticketFile
-                .map(file -> "\"/load-balance-info:$(cat " + ShellWord.quoted(file.toString()) + ")\"")
+                .map(file -> "\"/load-balance-info:$(cat " + ShellWords.quoted(file.toString()) + ")\"")
                 .orElse("/load-balance-info:" + assignment.getTicket());
-        return "xfreerdp /v:" + AssignmentText.target(assignment) + " /u:" + ShellWord.quoted(user) + " " + token;
+        return "xfreerdp /v:" + AssignmentText.target(assignment) + " /u:" + ShellWords.quoted(user) + " " + token;
     }
 }

@@ -22,6 +22,9 @@ export const CALLS = {
   "ResourceService/ListUserResources": [
     "pageSize", "consistency", "showHidden", "user", "groups", "clientName", "clientAddress", "clientOs", "gateway"
   ],
+  "ApplicationService/ListInstalledApplications": ["pool"],
+  "ApplicationService/GetApplicationIcon": ["host", "application"],
+  "ApplicationService/CheckApplication": ["pools", "commandLine", "application", "requiredLabels"],
   "FolderService/ListFolders": ["pageSize", "consistency"],
   "ScheduleService/ListSchedules": ["pageSize", "consistency"],
   "NotificationService/ListNotificationRules": ["pageSize", "consistency"],
@@ -45,6 +48,9 @@ export const ROLES = {
   "ResourceService/CreateResource": ["ROLE_ADMIN"],
   "ResourceService/UpdateResource": ["ROLE_ADMIN"],
   "ResourceService/DeleteResource": ["ROLE_ADMIN"],
+  "ApplicationService/ListInstalledApplications": ["ROLE_ADMIN"],
+  "ApplicationService/GetApplicationIcon": ["ROLE_ADMIN"],
+  "ApplicationService/CheckApplication": ["ROLE_ADMIN"],
   "ScheduleService/CreateSchedule": ["ROLE_ADMIN"],
   "ScheduleService/DeleteSchedule": ["ROLE_ADMIN"],
   "NotificationService/SetNotificationRule": ["ROLE_ADMIN"],
@@ -123,8 +129,17 @@ export const MESSAGES = {
   "Resource": {
     "name": "text", "kind": "text", "displayName": "text", "state": "text", "maintenanceMessage": "text",
     "pools": "text[]", "commandLine": "text", "etag": "text", "folder": "text", "filterRules": "FilterRule[]",
-    "defaultEffect": "text", "icon": "text"
+    "defaultEffect": "text", "icon": "text", "requiredLabels": "Label[]"
   },
+  "ListInstalledApplicationsResponse": {
+    "applications": "InstalledApplication[]", "answeredHostCount": "number", "warnings": "text[]"
+  },
+  "InstalledApplication": {
+    "id": "text", "displayName": "text", "commandLine": "text", "iconHost": "text", "missingHosts": "HostSample"
+  },
+  "HostSample": {"count": "number"},
+  "GetApplicationIconResponse": {"icon": "text"},
+  "CheckApplicationResponse": {"warnings": "text[]"},
   "FilterRule": {"ruleId": "text", "effect": "text", "criteria": "FilterRule.Criterion[]"},
   "FilterRule.Criterion": {"kind": "text", "negated": "flag", "objects": "text[]"},
   "ListUserResourcesResponse": {"resources": "UserResource[]", "nextPageToken": "text"},

@@ -6,6 +6,7 @@
  * hasNoDryRun}. request and command make the call's message and the words of the command from the values of the
  * fields; they throw an Objection to values that cannot work. verdict makes sentences from the answer to the dry run,
  * or throws one, too. done is the sentence afterwards; result makes contents that stay until the dialog is closed.
+ * Optional too: attach(form) adds controls of its own, and warnings(values) resolves to texts that follow the verdict.
  */
 import { chosen } from "./address.js";
 import { Failure, call } from "./api.js";
@@ -93,6 +94,7 @@ class ChangeDialog {
     this.dialog.oncancel = (event) => this.#isSending ? event.preventDefault() : undefined;
     // A result may be a secret. The next dialog may be open before this event arrives.
     this.dialog.onclose = () => this.dialog.open || this.dialog.replaceChildren();
+    this.change.attach?.(this.form);
     this.dialog.showModal();
     this.#edited(0);
     (this.inputs.querySelector("input:enabled, select:enabled, textarea:enabled") ?? this.cancel).focus();
@@ -130,6 +132,10 @@ class ChangeDialog {
       this.#tell(hasNoDryRun ? "notice" : "good", headline, verdict?.(answer));
       this.#request = request;
       this.confirm.disabled = false;
+      const warnings = await this.change.warnings?.(values) ?? [];
+      if (edition === this.#edition) {
+        this.verdict.append(...warnings.map((warning) => element("p", null, state("warning", warning))));
+      }
     }
   }
 

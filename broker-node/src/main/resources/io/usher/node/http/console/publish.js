@@ -1,6 +1,8 @@
 // Changes of published desktops and applications. See dialog.js.
 import { Objection } from "./dialog.js";
 import { idField } from "./fields.js";
+import { hostWarnings, iconOf } from "./installed.js";
+import { ApplicationPicker, INSTALLED_ICON, valuesFrom } from "./picker.js";
 import { option } from "./shell.js";
 import { base64, id, plain } from "./words.js";
 
@@ -37,17 +39,28 @@ const OPTIONS = {
 // The site is {pools, folders}.
 export function publish(site) {
   const kinds = [["KIND_DESKTOP", "A desktop"], ["KIND_APPLICATION", "An application"]];
+  const all = fields(NEW, site);
+  const pool = all.find((field) => field?.name === "pool");
+  let picker = null;
   return {
     title: "Publish a desktop or an application", verb: "Publish", method: "ResourceService/CreateResource",
     done: "Published.",
     fields: [
-      { name: "kind", label: "Kind", kind: "choice", choices: kinds }, idField("office"), ...fields(NEW, site)
+      { name: "kind", label: "Kind", kind: "choice", choices: kinds }, pool, idField("office"),
+      ...all.filter((field) => field !== pool)
     ],
-    request: async (values) =>
-      ({ resourceId: values.id, resource: { kind: values.kind, ...await withPicture(changed(NEW, values)) } }),
+    attach: (form) => picker = new ApplicationPicker(form),
+    request: async (values) => {
+      const icon = values.icon === INSTALLED_ICON ? await iconOf(picker.chosen) : values.icon;
+      const resource = { kind: values.kind, ...await withPicture(changed(NEW, { ...values, icon })) };
+      return { resourceId: values.id, resource };
+    },
     command: (values) => [
-      "resource", "create", values.id, option("kind", plain(values.kind, "KIND_")), ...words(changed(NEW, values))
-    ]
+      "resource", "create", values.id,
+      picker.chosen ? option("application", picker.chosen.id) : option("kind", plain(values.kind, "KIND_")),
+      ...words(changed({ ...NEW, ...valuesFrom(picker.chosen) }, values))
+    ],
+    warnings: (values) => hostWarnings(changed(NEW, values), picker.chosen)
   };
 }
 
@@ -75,7 +88,8 @@ export function edit(resource, site) {
       }
       return { resource: { name, etag, ...changes }, updateMask: Object.keys(changes).join(",") };
     },
-    command: (values) => ["resource", "update", id(name), ...words(changed(resource, values)), option("etag", etag)]
+    command: (values) => ["resource", "update", id(name), ...words(changed(resource, values)), option("etag", etag)],
+    warnings: (values) => hostWarnings({ ...resource, ...changed(resource, values) })
   };
 }
 
