@@ -41,7 +41,7 @@ export function publish(site) {
   const kinds = [["KIND_DESKTOP", "A desktop"], ["KIND_APPLICATION", "An application"]];
   const all = fields(NEW, site);
   const pool = all.find((field) => field?.name === "pool");
-  let picker = null;
+  let picker = { chosen: null };
   return {
     title: "Publish a desktop or an application", verb: "Publish", method: "ResourceService/CreateResource",
     done: "Published.",
