@@ -8,6 +8,7 @@ import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Published applications on two real xrdp hosts, in Chromium and in xfreerdp. The story is {@code applications.mjs}; it
@@ -27,8 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("desktops")
 class ApplicationsIT {
-    private static final Logger LOG = LoggerFactory.getLogger(ApplicationsIT.class);
-
     private static final LabUser HELP_DESK = LabUser.of("helpdesk", 3);
     private static final List<LabUser> USERS = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2), HELP_DESK);
 
@@ -37,13 +34,16 @@ class ApplicationsIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @SuppressWarnings("SystemOut")
     void everyTileDoesWhatItSaysInATabAndInAStockClient() throws IOException {
         BrowserScript.assumeTools();
         TestCluster cluster = test.start(DesktopStory.patientCluster());
         DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), USERS));
         try {
             Map<String, Object> facts = startSite(cluster, lab);
-            LOG.info("\n{}", PortalScript.run(test.folder(), "applications.mjs", cluster, facts));
+            String report = PortalScript.run(test.folder(), "applications.mjs", cluster, facts);
+            Files.writeString(Path.of("target", "applications.txt"), report);
+            System.out.println(report);
         } finally {
             lab.keepLogs(Path.of("target", "applications-logs"));
         }
