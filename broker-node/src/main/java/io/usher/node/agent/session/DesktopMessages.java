@@ -75,7 +75,7 @@ final class DesktopMessages {
                 input.write((message.title() + "\n" + message.text()).getBytes(StandardCharsets.UTF_8));
             }
             if (window.waitFor(failureTimeout.toMillis(), TimeUnit.MILLISECONDS) && window.exitValue() != 0) {
-                throw failed(window);
+                requireClosedByUser(window);
             }
         } catch (IOException e) {
             throw new SessionSourceException(
@@ -87,10 +87,13 @@ final class DesktopMessages {
         }
     }
 
-    private static SessionSourceException failed(Process window) throws IOException {
+    /** Message programs exit with 1 both when the window is closed and when they fail; only a failure has a reason. */
+    private static void requireClosedByUser(Process window) throws IOException, SessionSourceException {
         String said = new String(window.getErrorStream().readNBytes(MAXIMUM_ERROR_BYTES), StandardCharsets.UTF_8);
-        return new SessionSourceException(
-                SessionSourceException.Kind.FAILED,
-                "could not show the message (exit code " + window.exitValue() + "): " + said.strip());
+        if (window.exitValue() != 1 || !said.isBlank()) {
+            throw new SessionSourceException(
+                    SessionSourceException.Kind.FAILED,
+                    "could not show the message (exit code " + window.exitValue() + "): " + said.strip());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.node.agent.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -37,6 +38,13 @@ class DesktopMessagesTest {
         assertThatThrownBy(() -> messages.show("alice", 12, new UserMessage("", "Grüße")))
                 .isInstanceOf(SessionSourceException.class)
                 .hasMessage("could not show the message (exit code 1): install the package gxmessage");
+    }
+
+    @Test
+    void countsAWindowThatItsUserClosesAtOnceAsShown() throws Exception {
+        DesktopMessages messages = withProgram("cat >/dev/null; exit 1");
+
+        assertThatNoException().isThrownBy(() -> messages.show("alice", 12, new UserMessage("", "Hello")));
     }
 
     private DesktopMessages withProgram(String body) throws IOException {
