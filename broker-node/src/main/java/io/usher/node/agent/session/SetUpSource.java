@@ -24,6 +24,11 @@ public record SetUpSource(SessionSource source, List<String> rebootCommand, Dura
     }
 
     @Override
+    public List<String> keys() throws SessionSourceException {
+        return source.keys();
+    }
+
+    @Override
     public int sessionLimit() {
         return source.sessionLimit();
     }

@@ -178,6 +178,18 @@ class XrdpSessionSourceTest {
         assertThat(signals).containsExactly("KILL 65", "KILL 66", "KILL 81", "KILL 82");
     }
 
+    /** The agent always wraps its source, and lists the keys when its lease has run out: the network may be gone. */
+    @Test
+    void listsKeysWithoutTheDirectoryOfUsersThroughItsWrapper() throws Exception {
+        OwnerNames hanging = directory -> {
+            throw new AssertionError("asked whose " + directory + " is");
+        };
+        source = new XrdpSessionSource(proc, hanging, recorded(), () -> now);
+
+        assertThat(new SetUpSource(source, List.of(), Duration.ofSeconds(1)).keys())
+                .containsExactly("xrdp-10-81354", "xrdp-11-82020");
+    }
+
     @Test
     void endsNoProcessThatHasEverybodysConnection() throws Exception {
         Path descriptors = Files.createDirectory(proc.resolve("18/fd"));
