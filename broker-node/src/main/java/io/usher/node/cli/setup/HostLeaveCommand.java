@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
         name = "leave",
         description = {
             "Take this machine out of its site, and back to how 'usher host join' found it.",
-            "Desktops stay open, and their users get new ones on other hosts. Drain the host first to avoid that."
+            "xrdp restarts, and users cannot return to their desktops here. Drain the host first, and let them log off."
         },
         footer = {"  usher host leave --dry-run", "  usher host leave --yes"})
 public final class HostLeaveCommand extends SetupCommand {

@@ -124,7 +124,7 @@ record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
         }
     }
 
-    /** Sessions go on: another process has them. */
+    /** The session manager restarts with it, and forgets its sessions; their programs keep running. */
     private void restart() {
         if (!unit().isManaged(folders.root())) {
             throw new CommandFailedException(
