@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Timeout;
 class FirstDesktopIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String PORTAL = "https://[\\d.]+/";
+    /** The settings of xrdp's session manager, and the helper's file if there is one. */
+    private static final String SESMAN = "cat /etc/xrdp/sesman.ini && find /etc/xrdp -name 'usher-session*'";
+
     private static final LabUser ALICE = LabUser.of("alice", 1);
 
     private final Path record = Path.of("target", "first-desktop.txt").toAbsolutePath();
@@ -49,6 +52,7 @@ class FirstDesktopIT {
             LabServer m2 = lab.addServer("m2");
             LabServer m3 = lab.addServer("m3");
             LabServer h1 = hostWithAlice(lab);
+            String sesman = h1.type(SESMAN);
 
             String created = type(m1, install + "usher site create bremen");
             String joined = type(m2, install + line(created, "usher broker join \\S+"));
@@ -61,8 +65,12 @@ class FirstDesktopIT {
                             + " --cacert /var/lib/usher-gateway/portal-ca.crt " + line(created, PORTAL)))
                     .containsIgnoringCase("<!doctype html>");
 
-            OsProcess browser = openInBrowser(lab, line(created, PORTAL), line(joined, PORTAL));
+            lab.typeOnClient(usher() + " resource create terminal --command-line xterm --pool office --timeout 60s");
+            openApplication(lab, line(created, PORTAL), h1);
             String desktop = desktopOn(h1);
+
+            OsProcess browser = openInBrowser(lab, line(created, PORTAL), line(joined, PORTAL));
+            awaitProgram(h1, "xfce4-session");
             m1.close();
             assertThat(browser.awaitEnd(LIMIT))
                     .as("the portal of m2 shows a desktop")
@@ -76,13 +84,34 @@ class FirstDesktopIT {
                     LIMIT,
                     () -> h1.type("ss -H -x state established").contains("/xrdp_display_"));
             assertThat(desktopOn(h1)).isEqualTo(desktop);
-            servesPortalsUntilThePackageIsRemoved(h1);
+            servesPortalsUntilThePackageIsRemoved(h1, sesman);
+            getsTheHelperBackAndLeaves(h1, install, sesman);
+            assertThat(desktopOn(h1)).isEqualTo(desktop);
         }
+    }
+
+    private static void openApplication(DesktopLab lab, String portal, LabServer host) throws Exception {
+        BrowserScript.installPackages(Path.of("target"));
+        Path log = Path.of("target", "first-application-browser.log");
+        Files.deleteIfExists(log);
+        OsProcess browser = OsProcess.start(
+                "browser",
+                BrowserScript.command(lab.intoClientNetwork(), "first-application.mjs", portal, ALICE.password()),
+                log);
+        assertThat(browser.awaitEnd(LIMIT.multipliedBy(2))).as("see " + log).isZero();
+        awaitProgram(host, "xterm");
+        awaitProgram(host, "tint2");
+    }
+
+    private static void awaitProgram(LabServer host, String program) {
+        Waiting.until(
+                "alice runs " + program,
+                LIMIT,
+                () -> !host.type("pgrep -u alice -x " + program + " || true").isBlank());
     }
 
     /** Returns once the tab shows the desktop, which is later than the start of its X server. */
     private static OsProcess openInBrowser(DesktopLab lab, String portal, String other) throws Exception {
-        BrowserScript.installPackages(Path.of("target"));
         Path log = Path.of("target", "first-desktop-browser.log");
         Files.deleteIfExists(log);
         OsProcess browser = OsProcess.start(
@@ -95,7 +124,7 @@ class FirstDesktopIT {
         return browser;
     }
 
-    private static void servesPortalsUntilThePackageIsRemoved(LabServer host) {
+    private static void servesPortalsUntilThePackageIsRemoved(LabServer host, String sesman) {
         String program = "/usr/lib/usher/lib/check-one-time-password";
         assertThat(host.type("test -x " + program + " && cat /etc/pam.d/xrdp-sesman"))
                 .contains(program);
@@ -105,6 +134,27 @@ class FirstDesktopIT {
         assertThat(host.type("dpkg --remove usher && cat /etc/pam.d/xrdp-sesman"))
                 .contains("@include common-auth")
                 .doesNotContain(program);
+        assertThat(host.type(SESMAN)).isEqualTo(sesman);
+    }
+
+    /** After a new installation the host is like one that joined before there was a helper. */
+    private static void getsTheHelperBackAndLeaves(LabServer host, String install, String sesman) {
+        String process = "systemctl show --value -p MainPID xrdp-sesman";
+        String before = host.type(process);
+        assertThat(host.type(install + "true")).contains("run 'usher host setup'");
+        assertThat(host.type(SESMAN)).isEqualTo(sesman);
+
+        assertThat(host.type("usher host setup && " + SESMAN))
+                .contains("\nDefaultWindowManager=/usr/lib/usher/lib/session/usher-session\n");
+        assertThat(host.type(process)).as("a restart would lose the sessions").isEqualTo(before);
+        Waiting.until(
+                "sesman has reloaded for the join, the removal and the setup",
+                LIMIT,
+                () -> host.type("grep -c 'configuration reloaded' /var/log/xrdp-sesman.log")
+                        .equals("3\n"));
+
+        host.type("usher host leave --yes");
+        assertThat(host.type(SESMAN)).isEqualTo(sesman);
     }
 
     /** As 'apt install xrdp' leaves a machine on which alice has an account. */
@@ -126,8 +176,11 @@ class FirstDesktopIT {
     }
 
     private String typeAtHome(DesktopLab lab, String line) throws Exception {
-        String program = Installation.ofThisBuild().home().resolve("bin/usher").toString();
-        return record("me$", line, lab.typeOnClient(line.replace("usher ", program + " ")));
+        return record("me$", line, lab.typeOnClient(line.replace("usher ", usher() + " ")));
+    }
+
+    private static String usher() {
+        return Installation.ofThisBuild().home().resolve("bin/usher").toString();
     }
 
     private String record(String prompt, String line, String answer) throws Exception {
@@ -142,9 +195,8 @@ class FirstDesktopIT {
 
     private Assignment assign(DesktopLab lab) throws Exception {
         AssignSessionResponse.Builder response = AssignSessionResponse.newBuilder();
-        String program = Installation.ofThisBuild().home().resolve("bin/usher").toString();
         JsonFormat.parser()
-                .merge(lab.typeOnClient(program + " assign --user alice desktop --timeout 60s -o json"), response);
+                .merge(lab.typeOnClient(usher() + " assign --user alice desktop --timeout 60s -o json"), response);
         return response.getAssignment();
     }
 
