@@ -1,0 +1,309 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.TrialSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.usher.it.cluster.Closing;
+import io.usher.it.cluster.TestCluster;
+import io.usher.it.cluster.Waiting;
+import io.usher.it.desktops.TrialSite.Desktop;
+import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.LogonControl;
+import io.usher.proto.v1.Session;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tries each feature that involves a host once on real xrdp with xfreerdp. Their rules are tested elsewhere, against
+ * simulated hosts. Unless a test says otherwise, new sessions go to h1.
+ */
+@Tag("desktops")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class HostFeaturesIT {
+    private static final LabUser ALICE = LabUser.of("alice", 1);
+    private static final LabUser BOB = LabUser.of("bob", 2);
+    private static final List<AutoCloseable> STARTED = new ArrayList<>();
+
+    @TempDir
+    private static Path folder;
+
+    private static TestCluster cluster;
+    private static DesktopLab lab;
+    private static TrialSite site;
+    /** Its agent is told of the first broker only. */
+    private static DesktopHost h1;
+
+    private static DesktopHost h2;
+
+    @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    static void startTwoHosts() {
+        cluster = DesktopStory.patientCluster().startIn(folder);
+        STARTED.add(cluster);
+        lab = DesktopLab.start(Path.of(".."), List.of(ALICE, BOB));
+        STARTED.add(0, lab);
+        cluster.awaitPrimary();
+        site = new TrialSite(cluster, lab);
+        STARTED.add(0, site);
+        site.run("pool create office --counters=sessions");
+        site.run("resource create desktop --pool=office --prefer-label=zone=east");
+        site.run("resource create west --pool=office --prefer-label=zone=west");
+        h1 = site.addHost("h1", cluster.endpoints().subList(0, 1));
+        h2 = site.addHost("h2", cluster.endpoints());
+        site.run("host update h1 --label=zone=east");
+        site.run("host update h2 --label=zone=west");
+    }
+
+    @AfterEach
+    void reset() {
+        lab.keepLogs(Path.of("target", "host-features-logs"));
+        site.reset();
+    }
+
+    @AfterAll
+    static void stop() {
+        Closing.all(STARTED);
+    }
+
+    @Test
+    void placesByTheCountersThatHostsReport() {
+        site.awaitHost(
+                h1,
+                "reports the load of its kernel",
+                host -> host.getLoad().getProcessors() > 0
+                        && host.getLoad().getMemoryUsedBytes() > 0
+                        && host.getLoad().getCpuPermille() > 0);
+        site.run("resource create anywhere --pool=office");
+        site.change("pool update office --custom-counters=licences", "pool update office --custom-counters=none");
+        site.reportLicences(h1, 900);
+        site.awaitHost(
+                h1,
+                "reports its licences",
+                host -> host.getLoad().getCustomCountersList().stream()
+                        .anyMatch(counter -> counter.getPermille() == 900));
+
+        site.open(ALICE, h2, "anywhere");
+        // By sessions alone bob would go to h1.
+        site.open(BOB, h2, "anywhere");
+    }
+
+    @Test
+    void opensAnRdpFileThroughARoute() {
+        int port = 13389;
+        h2.start("route", List.of("socat", "TCP4-LISTEN:" + port + ",bind=" + h2.address(), "TCP4:" + h2.endpoint()));
+        Waiting.until("the route listens", LIMIT, () -> h2.isListening(port));
+        site.run("resource create routed --pool=office --require-label=zone=west --route=direct=" + h2.address() + ":"
+                + port);
+        Path file = h2.log("alice.rdp");
+
+        String session = site.assign("--user=alice routed --rdp=" + file).getSession();
+        lab.typeOnClient("(DISPLAY=:77 \"$(command -v xfreerdp || command -v xfreerdp3)\" " + file + " /p:"
+                + ALICE.password() + " /cert:ignore /size:640x480 >\"$HOME/rdp-file.out\" 2>&1 &)");
+
+        site.awaitDesktop(ALICE, h2, session);
+        assertThat(h2.machine().run("ss", "-H", "-t", "-n", "state", "established"))
+                .contains(":" + port + " ");
+    }
+
+    @Test
+    void reconnectsByAddressWithinTheLimitOfTheUser() {
+        site.change(
+                "pool update office --one-session-per-user=false --reconnect-match=user-and-address",
+                "pool update office --one-session-per-user=true --reconnect-match=inherit");
+        Desktop atWork = site.open(ALICE, h1, "desktop --client-address=10.99.0.1");
+        site.leave(atWork);
+
+        // xrdp would give her the first desktop again on h1.
+        Desktop atHome = site.open(ALICE, h2, "desktop --client-address=10.99.0.2");
+        site.leave(atHome);
+        Desktop again = site.open(ALICE, h1, "desktop --client-address=10.99.0.1");
+        assertThat(again.xServer()).isEqualTo(atWork.xServer());
+
+        site.run("session log-off --host=h2 --yes");
+        site.awaitEnd(ALICE, h2, atHome);
+        site.change("pool update office --user-session-limit=1", "pool update office --user-session-limit=0");
+        assertThat(site.assign("--user=alice desktop --client-address=10.99.0.2")
+                        .getSession())
+                .as("at her limit she gets the session that she has")
+                .isEqualTo(atWork.session());
+    }
+
+    @Test
+    void takesNamesWithADomainForTheAccountOfTheHost() {
+        Desktop first = site.open(ALICE, h1, site.assign("--user=CORP\\Alice desktop"));
+        site.leave(first);
+
+        Desktop again = site.open(ALICE, h1, site.assign("--user=alice@corp.example desktop"));
+
+        assertThat(again.xServer()).isEqualTo(first.xServer());
+        assertThat(site.openSessions()).extracting(Session::getName).containsExactly(first.session());
+    }
+
+    @Test
+    void logsOffAbandonedSessions() {
+        site.run("resource create terminal --pool=office --command-line=xterm --require-label=zone=west");
+        site.change("pool update office --linger-timeout=2s", "pool update office --linger-timeout=inherit");
+        Desktop desktop = site.open(ALICE, h1, "desktop");
+        Desktop application = site.open(BOB, h2, "terminal");
+        site.leave(desktop);
+        application.window().close();
+
+        site.awaitEnd(BOB, h2, application);
+        assertThat(h1.desktopOf(ALICE)).as("a desktop does not linger").contains(desktop.xServer());
+
+        site.change("host update h1 --disconnected-timeout=2s", "host update h1 --disconnected-timeout=inherit");
+        site.awaitEnd(ALICE, h1, desktop);
+    }
+
+    @Test
+    void keepsADedicatedDesktopForItsOwner() {
+        site.change("pool update office --dedicated=user", "pool update office --dedicated=off");
+        Desktop first = site.open(ALICE, h1, "desktop");
+        site.afterTest(() -> site.run("binding delete h1 --yes"));
+        site.run("session log-off --user=alice --yes");
+        site.awaitEnd(ALICE, h1, first);
+
+        site.open(BOB, h2, "desktop");
+        site.afterTest(() -> site.run("binding delete h2 --yes"));
+        site.open(ALICE, h1, "west");
+    }
+
+    @Test
+    void drainedHostTakesOnlyItsOwnUsersAndDisabledHostNone() {
+        Desktop first = site.open(ALICE, h1, "desktop");
+        site.change("host drain h1", "host enable h1");
+        assertThat(site.assign("--user=bob desktop").getHost()).isEqualTo("hosts/h2");
+        site.run("session disconnect --user=alice");
+        first.window().awaitEnd(LIMIT);
+        Desktop again = site.open(ALICE, h1, "desktop");
+        assertThat(again.xServer()).isEqualTo(first.xServer());
+
+        site.run("host disable h1");
+
+        assertRefused("--user=alice desktop", "HOST_DISABLED");
+        assertThat(again.window().isConnected()).as("who is there stays").isTrue();
+    }
+
+    @Test
+    void givesTheSeatOfAUserWhoLogsOffToTheNextInTheQueue() throws Exception {
+        site.change("host update h1 --max-sessions=1", "host update h1 --max-sessions=inherit");
+        site.run("resource create scarce --pool=office --require-label=zone=east");
+        Desktop first = site.open(ALICE, h1, "scarce");
+        CompletableFuture<Assignment> waiting =
+                CompletableFuture.supplyAsync(() -> site.assign("--user=bob scarce --wait=80s"));
+        Waiting.until("bob waits", LIMIT, () -> site.run("queue list").contains("\"bob\""));
+
+        Waiting.until(
+                "the desktop has started",
+                LIMIT,
+                () -> h1.machine().run("ps", "-e").contains("xterm"));
+        h1.logOff(ALICE);
+
+        site.awaitEnd(ALICE, h1, first);
+        site.open(BOB, h1, waiting.get());
+    }
+
+    @Test
+    void scheduleLogsOffRebootsAndOpensAgain() {
+        Desktop desktop = site.open(ALICE, h1, "desktop");
+
+        site.change(
+                "schedule create tonight --pool=office --at=" + Instant.now().truncatedTo(ChronoUnit.SECONDS)
+                        + " --step=0s=drain-until-restart --step=1s=log-off --step=2s=reboot",
+                "schedule delete tonight --yes");
+
+        site.awaitEnd(ALICE, h1, desktop);
+        for (DesktopHost host : List.of(h1, h2)) {
+            Waiting.until("the reboot command has run", LIMIT, () -> Files.exists(TrialSite.rebootMark(host)));
+            site.awaitHost(host, "is closed", found -> !isOpen(found));
+            site.restartAgent(host, "");
+            site.awaitHost(host, "is open again", HostFeaturesIT::isOpen);
+        }
+        assertThat(site.run("action list")).contains("KIND_REBOOT").doesNotContain("STATE_PENDING", "STATE_FAILED");
+    }
+
+    @Test
+    void agentKeepsDesktopsOverARestartAndFindsAnotherBroker() {
+        Desktop first = site.open(ALICE, h1, "desktop");
+        site.restartAgent(h1, "");
+        site.awaitState(first.session(), Session.State.STATE_DISCONNECTED);
+
+        cluster.brokers().get(0).kill();
+        site.afterTest(() -> {
+            cluster.start();
+            cluster.awaitEveryBroker();
+        });
+
+        Desktop again = site.open(ALICE, h1, "desktop");
+        assertThat(again.session()).isEqualTo(first.session());
+        assertThat(again.xServer()).isEqualTo(first.xServer());
+    }
+
+    @Test
+    void lostHostIsReportedAndEndsOnlyReplacedDesktopsWhenItIsBack() {
+        site.change("notification set lost --when=lost-hosts --for=0s", "notification delete lost --yes");
+        Desktop replaced = site.open(ALICE, h2, "west");
+        Desktop kept = site.open(BOB, h2, "west");
+
+        cutOffSecondHost();
+        site.awaitState(replaced.session(), Session.State.STATE_LOST);
+        Waiting.until(
+                "it is reported", LIMIT, () -> site.run("notification list").contains("CHANGE_RAISED"));
+        site.open(ALICE, h1, "west");
+        assertThat(replaced.window().isConnected())
+                .as("a host that is cut off ends nothing")
+                .isTrue();
+        connectSecondHost();
+
+        site.awaitEnd(ALICE, h2, replaced);
+        site.awaitState(kept.session(), Session.State.STATE_ACTIVE);
+        assertThat(kept.window().isConnected()).isTrue();
+    }
+
+    @Test
+    void strictHostEndsItsDesktopsBeforeItCountsAsLost() {
+        site.restartAgent(h2, "sessions: {end-outside-lease: true}");
+        site.afterTest(() -> site.restartAgent(h2, ""));
+        Desktop desktop = site.open(ALICE, h2, "west");
+
+        cutOffSecondHost();
+
+        assertThat(h2.desktopOf(ALICE)).isEmpty();
+        connectSecondHost();
+        site.awaitEnd(ALICE, h2, desktop);
+    }
+
+    private static void cutOffSecondHost() {
+        site.afterTest(HostFeaturesIT::connectSecondHost);
+        site.cutOff(h2);
+        site.awaitHost(h2, "is lost", host -> host.getState() == Host.State.STATE_LOST);
+    }
+
+    private static void connectSecondHost() {
+        site.connect(h2);
+        site.awaitHost(h2, "is back", host -> host.getState() == Host.State.STATE_UP);
+    }
+
+    private static boolean isOpen(Host host) {
+        return host.getLogonControl() == LogonControl.LOGON_CONTROL_ENABLED;
+    }
+
+    private static void assertRefused(String arguments, String reason) {
+        assertThatThrownBy(() -> site.assign(arguments)).hasMessageContaining(reason);
+    }
+}
