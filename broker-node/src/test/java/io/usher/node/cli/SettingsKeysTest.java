@@ -24,8 +24,8 @@ class SettingsKeysTest {
     private static final String BEGIN = "<!-- keys -->\n";
     private static final String END = "<!-- end of keys -->\n";
 
-    /** Options that are no settings: what every change has, and those that empty a list. */
-    private static final Set<String> OTHERS = Set.of("etag", "request-id", "dry-run", "yes");
+    /** Options that are no settings: what every change has, and a lookup that fills in other options. */
+    private static final Set<String> OTHERS = Set.of("etag", "request-id", "dry-run", "yes", "application");
 
     private static final Map<SettingsKind, String> COMMANDS = new EnumMap<>(Map.of(
             SettingsKind.SITE, "site update",
