@@ -13,6 +13,7 @@ final class DisplaySockets {
     // Columns of /proc/net/unix: address, references, protocol, flags, type, state, inode, path. State 03 is connected.
     private static final Pattern CONNECTED =
             Pattern.compile("^\\S+ \\S+ \\S+ \\S+ \\S+ 03 +\\d+ \\S*/xrdp_display_(\\d{1,9})$", Pattern.MULTILINE);
+    private static final Pattern ANY = Pattern.compile("/xrdp_display_(\\d{1,9})$", Pattern.MULTILINE);
     // Columns of ss -x: type, state, two queues, path, inode, '*', inode of the peer.
     private static final Pattern PEER = Pattern.compile(
             "^\\S+\\s+ESTAB\\s+\\d+\\s+\\d+\\s+\\S*/xrdp_display_(\\d{1,9})\\s+\\d+\\s+\\S+\\s+(\\d+)",
@@ -56,8 +57,18 @@ final class DisplaySockets {
 
     /** Returns the displays that have a client, from the text of {@code /proc/net/unix}. */
     static Set<Integer> attached(String table) {
+        return displays(CONNECTED.matcher(table));
+    }
+
+    /** Returns the displays of xrdp's Xorg that have no client, from the same text. */
+    static Set<Integer> detached(String table) {
+        Set<Integer> displays = displays(ANY.matcher(table));
+        displays.removeAll(attached(table));
+        return displays;
+    }
+
+    private static Set<Integer> displays(Matcher matcher) {
         Set<Integer> displays = new TreeSet<>();
-        Matcher matcher = CONNECTED.matcher(table);
         while (matcher.find()) {
             displays.add(Integer.parseInt(matcher.group(1)));
         }

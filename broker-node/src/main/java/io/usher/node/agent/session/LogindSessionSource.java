@@ -3,6 +3,9 @@ package io.usher.node.agent.session;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.lease.BootClock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,9 +23,9 @@ import java.util.regex.Pattern;
  * The sessions of users that systemd-logind knows, of every kind: remote desktops, display managers, SSH, consoles.
  * Reads them from {@code loginctl}, whose properties are the documented interface. Safe for use by several threads.
  *
- * <p>A session is idle when logind says so, and disconnected when another session has its seat. A session that logind
- * calls closing has ended, though some of its processes still run. Logind knows no clients, so that none can be
- * disconnected.
+ * <p>A session is idle when logind says so, and disconnected when another session has its seat, or when it is an Xorg
+ * session of xrdp without a client. A session that logind calls closing has ended, though some of its processes still
+ * run. Logind knows no clients, so that none can be disconnected.
  */
 public final class LogindSessionSource implements SessionSource {
     private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
@@ -33,18 +37,20 @@ public final class LogindSessionSource implements SessionSource {
     private final String loginctl;
     private final BootClock clock;
     private final TerminalMessages terminals;
+    private final Path unixSockets;
     private final BoundedCommand runner = new BoundedCommand(TIME_LIMIT, MAXIMUM_OUTPUT_BYTES);
     private final DesktopMessages desktops = new DesktopMessages();
 
     /** Creates a source for the machine that this process runs on. */
     public LogindSessionSource(BootClock clock) {
-        this("loginctl", clock, new TerminalMessages(Path.of("/dev")));
+        this("loginctl", clock, new TerminalMessages(Path.of("/dev")), Path.of("/proc/net/unix"));
     }
 
-    LogindSessionSource(String loginctl, BootClock clock, TerminalMessages terminals) {
+    LogindSessionSource(String loginctl, BootClock clock, TerminalMessages terminals, Path unixSockets) {
         this.loginctl = loginctl;
         this.clock = clock;
         this.terminals = terminals;
+        this.unixSockets = unixSockets;
     }
 
     /**
@@ -55,13 +61,24 @@ public final class LogindSessionSource implements SessionSource {
     @Override
     public List<ObservedSession> observe() throws SessionSourceException {
         List<ObservedSession> sessions = new ArrayList<>();
+        Set<Integer> detached = detachedDisplays();
         for (Logon logon : logons()) {
             if (!logon.value("State").equals("closing")) {
-                sessions.add(observed(logon));
+                sessions.add(observed(logon, detached));
             }
         }
         sessions.sort(Comparator.comparing(ObservedSession::key));
         return sessions;
+    }
+
+    /** xrdp does not tell logind when a client leaves. */
+    private Set<Integer> detachedDisplays() throws SessionSourceException {
+        try {
+            return DisplaySockets.detached(Files.readString(unixSockets, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            throw new SessionSourceException(
+                    SessionSourceException.Kind.UNAVAILABLE, "could not read " + unixSockets, e);
+        }
     }
 
     /** Makes logind end everything in the session; logind itself uses force if needed. */
@@ -93,9 +110,9 @@ public final class LogindSessionSource implements SessionSource {
         Logon logon = find(key)
                 .orElseThrow(
                         () -> new SessionSourceException(SessionSourceException.Kind.FAILED, "the session is gone"));
-        Matcher display = X_DISPLAY.matcher(logon.value("Display"));
-        if (display.matches()) {
-            desktops.show(logon.value("Name"), Integer.parseInt(display.group(1)), message);
+        Optional<Integer> display = logon.display();
+        if (display.isPresent()) {
+            desktops.show(logon.value("Name"), display.get(), message);
         } else if (!logon.value("TTY").isEmpty()) {
             terminals.show(logon.value("TTY"), message);
         } else {
@@ -137,14 +154,14 @@ public final class LogindSessionSource implements SessionSource {
         return logons;
     }
 
-    private ObservedSession observed(Logon logon) throws SessionSourceException {
+    private ObservedSession observed(Logon logon, Set<Integer> detached) throws SessionSourceException {
         Duration age = clock.sinceBoot().minus(Duration.ofNanos(1000 * logon.sinceBootMicros()));
         Optional<String> client = Optional.of(logon.value("RemoteHost")).filter(host -> !host.isEmpty());
         try {
             return new ObservedSession(
                     logon.key(),
                     new UserName(logon.value("Name")),
-                    logon.state(),
+                    logon.state(detached),
                     client,
                     Instant.now().minus(age));
         } catch (IllegalArgumentException e) {
@@ -196,8 +213,14 @@ public final class LogindSessionSource implements SessionSource {
             return "logind-" + value("Id") + "-" + sinceBootMicros();
         }
 
-        ObservedState state() {
-            if (!value("Seat").isEmpty() && value("State").equals("online")) {
+        Optional<Integer> display() {
+            Matcher display = X_DISPLAY.matcher(value("Display"));
+            return display.matches() ? Optional.of(Integer.parseInt(display.group(1))) : Optional.empty();
+        }
+
+        ObservedState state(Set<Integer> detached) {
+            boolean isInBackground = !value("Seat").isEmpty() && value("State").equals("online");
+            if (isInBackground || display().filter(detached::contains).isPresent()) {
                 return ObservedState.DISCONNECTED;
             }
             return value("IdleHint").equals("yes") ? ObservedState.IDLE : ObservedState.ACTIVE;

@@ -104,8 +104,9 @@ class LogindSessionSourceTest {
                 """.formatted(machine));
         Files.setPosixFilePermissions(loginctl, PosixFilePermissions.fromString("rwx------"));
         knows(SESSIONS, PROPERTIES);
+        Files.createFile(sockets());
         source = new LogindSessionSource(
-                loginctl.toString(), () -> Duration.ofMinutes(15), new TerminalMessages(machine));
+                loginctl.toString(), () -> Duration.ofMinutes(15), new TerminalMessages(machine), sockets());
     }
 
     @Test
@@ -123,6 +124,22 @@ class LogindSessionSourceTest {
         assertThat(sessions.get(1).clientAddress()).isEmpty();
         assertThat(Duration.between(sessions.get(0).started(), sessions.get(2).started()))
                 .isBetween(Duration.ofMillis(1900), Duration.ofMillis(2100));
+    }
+
+    @Test
+    void seesWhetherAClientIsConnectedToASessionOfXrdp() throws Exception {
+        String listening =
+                "0000000023d98818: 00000002 00000000 00010000 0001 01 10037 /run/xrdp/sockdir/xrdp_display_10\n";
+        String connected =
+                "00000000770291ca: 00000003 00000000 00000000 0001 03 10046 /run/xrdp/sockdir/xrdp_display_10\n";
+        knows("c4 1001 alice\n", "Id=c4\nName=alice\nTimestampMonotonic=1\nDisplay=:10\nClass=user\nState=active\n");
+        assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.ACTIVE);
+
+        Files.writeString(sockets(), listening);
+        assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.DISCONNECTED);
+
+        Files.writeString(sockets(), listening + connected);
+        assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.ACTIVE);
     }
 
     @Test
@@ -168,6 +185,10 @@ class LogindSessionSourceTest {
         knows(SESSIONS, PROPERTIES.replace("TimestampMonotonic=62000000\n", ""));
 
         assertKind(() -> source.observe(), SessionSourceException.Kind.MALFORMED);
+    }
+
+    private Path sockets() {
+        return machine.resolve("unix");
     }
 
     private void knows(String sessions, String properties) throws IOException {
