@@ -87,7 +87,9 @@ class UpgradeIT {
         if (earlier.hasLowerLevel()) {
             goesBackInVain(cluster, earlier);
         }
-        Result result = run.finish();
+        // Earlier releases do not have this field.
+        Result result = run.finish(
+                session -> session.toBuilder().clearRunningResources().build());
         assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
         assertThat(result.coverage().unknown() + result.coverage().notDone())

@@ -14,6 +14,7 @@ import io.usher.proto.v1.Session;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares reads with the replayed site at the revision that they state. Lists are compared if they are one page
@@ -50,14 +51,20 @@ final class ReadCheck {
     }
 
     /** Compares with the site as it is after the revision that the read states. */
-    static List<Violation> compare(Operation read, ReplayedSite site) {
+    static List<Violation> compare(Operation read, ReplayedSite site, UnaryOperator<Session> comparable) {
         Message answer = answer(read);
         if (answer instanceof GetSessionResponse get) {
             Optional<Session> expected = site.session(get.getSession().getName());
-            return differ(read, expected, Optional.of(get.getSession()));
+            return differ(
+                    read,
+                    expected.map(comparable),
+                    Optional.of(get.getSession()).map(comparable));
         }
         if (answer instanceof ListSessionsResponse list && isWhole((ListSessionsRequest) read.request(), list)) {
-            return differ(read, site.sessions(), list.getSessionsList());
+            return differ(
+                    read,
+                    site.sessions().stream().map(comparable).toList(),
+                    list.getSessionsList().stream().map(comparable).toList());
         }
         boolean allHosts = answer instanceof ListHostsResponse list
                 && list.getNextPageToken().isEmpty()

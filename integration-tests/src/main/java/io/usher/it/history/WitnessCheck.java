@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.usher.core.model.LogPosition;
 import io.usher.it.client.CallOutcome;
 import io.usher.proto.v1.ResponseHeader;
+import io.usher.proto.v1.Session;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Checks a history against the committed log. Every answer names its position in the log, so that no search is needed:
@@ -27,19 +29,30 @@ public final class WitnessCheck {
     static final String FAULT = "a broker reported a defect";
 
     private final CommittedLog log;
+    private final UnaryOperator<Session> comparable;
     private final List<Violation> violations = new ArrayList<>();
     /** The positions of each request in the log, each with the expected answer. */
     private final Map<String, NavigableMap<LogPosition, ExpectedAnswer>> byRequest = new LinkedHashMap<>();
     /** The expected answer of each command. */
     private final Map<LogPosition, ExpectedAnswer> byPosition = new TreeMap<>();
 
-    private WitnessCheck(CommittedLog log) {
+    private WitnessCheck(CommittedLog log, UnaryOperator<Session> comparable) {
         this.log = log;
+        this.comparable = comparable;
     }
 
     /** Checks everything that the records allow; without violations the promises were kept. */
     public static List<Violation> check(History history, CommittedLog log) {
-        WitnessCheck check = new WitnessCheck(log);
+        return check(history, log, UnaryOperator.identity());
+    }
+
+    /**
+     * The same for a site with brokers of several releases.
+     *
+     * @param comparable removes the fields of a session that not all of them send
+     */
+    public static List<Violation> check(History history, CommittedLog log, UnaryOperator<Session> comparable) {
+        WitnessCheck check = new WitnessCheck(log, comparable);
         List<ObservedChange> changes = check.replay(history.operations());
         check.compareAnswers(history.operations());
         check.checkRealTime(history.operations());
@@ -66,7 +79,7 @@ public final class WitnessCheck {
             while (nextRead < reads.size()
                     && ReadCheck.revision(reads.get(nextRead))
                             < command.position().index()) {
-                violations.addAll(ReadCheck.compare(reads.get(nextRead++), site));
+                violations.addAll(ReadCheck.compare(reads.get(nextRead++), site, comparable));
             }
             ReplayedSite.Step step = site.apply(command);
             ExpectedAnswer answer = step.answer();
@@ -82,7 +95,7 @@ public final class WitnessCheck {
             violations.addAll(
                     ReadCheck.revision(read) > log.lastIndex()
                             ? List.of(new Violation(WRONG_READ, "revision beyond the log of " + about(read)))
-                            : ReadCheck.compare(read, site));
+                            : ReadCheck.compare(read, site, comparable));
         }
         return changes;
     }
@@ -130,14 +143,14 @@ public final class WitnessCheck {
         }
     }
 
-    private static boolean agrees(Operation operation, long index, ExpectedAnswer expected) {
+    private boolean agrees(Operation operation, long index, ExpectedAnswer expected) {
         if (operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered
                 && expected instanceof ExpectedAnswer.Done done) {
             boolean here = Responses.header(answered.answer())
                     .map(ResponseHeader::getRevision)
                     .filter(revision -> isUpdate(operation) ? revision < index : revision != index)
                     .isEmpty();
-            return here && bodyOf(answered.answer()).equals(done.body());
+            return here && comparable(bodyOf(answered.answer())).equals(comparable(done.body()));
         }
         if (operation.outcome() instanceof CallOutcome.Refused<?> refused
                 && expected instanceof ExpectedAnswer.Refused because) {
@@ -153,6 +166,10 @@ public final class WitnessCheck {
                 .method()
                 .substring(operation.method().lastIndexOf('/') + 1)
                 .startsWith("Update");
+    }
+
+    private Message comparable(Message body) {
+        return body instanceof Session session ? comparable.apply(session) : body;
     }
 
     private static Message bodyOf(Message answer) {

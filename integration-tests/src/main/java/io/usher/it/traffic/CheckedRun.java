@@ -17,12 +17,14 @@ import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.ReadConsistency;
+import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs a test whose whole history is checked at its end: records what clients and hosts see, keeps the brokers' logs,
@@ -99,6 +101,11 @@ public final class CheckedRun implements AutoCloseable {
      * workload must be over, all brokers up and all links open.
      */
     public Result finish() {
+        return finish(UnaryOperator.identity());
+    }
+
+    /** The same for brokers of several releases: {@code comparable} removes the fields that not all of them send. */
+    public Result finish(UnaryOperator<Session> comparable) {
         long committed = cluster.awaitEqualDigests();
         lookOnceMore();
         watchers.forEach(watcher -> Waiting.until("something that a watch shows", LIMIT, watcher::hasSeenAny));
@@ -113,7 +120,8 @@ public final class CheckedRun implements AutoCloseable {
                 watched,
                 fleet.map(HostFleet::stays).orElse(List.of()),
                 fleet.map(HostFleet::renewals).orElse(List.of()));
-        return new Result(WitnessCheck.check(history, log), WitnessCheck.coverage(history, log), log, history);
+        return new Result(
+                WitnessCheck.check(history, log, comparable), WitnessCheck.coverage(history, log), log, history);
     }
 
     /** Reads everything once more from every broker, so that a missing acknowledged change is noticed. */
