@@ -10,8 +10,9 @@ DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 # For published applications: what a host needs to show them, and some to publish.
 DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)
 # What only the tests need: two more servers, and for lab machines that boot and install the package, its dependencies.
-# shellcheck disable=SC2034 # scripts/test reads it.
 DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser packaged-jre curl findmnt setpriv)
+# The desktop of the README's ten commands.
+DESKTOP_TEST_TOOLS+=(xfce4-session xfwm4 xfdesktop xfce4-panel dbus-launch)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {

@@ -57,6 +57,8 @@ package_of() {
     freerdp-shadow-cli) newest_choice freerdp2-shadow-x11 freerdp3-shadow-x11 ;;
     Xvnc) echo tigervnc-standalone-server ;;
     dbus-daemon) echo dbus ;;
+    dbus-launch) echo dbus-x11 ;;
+    xfdesktop) echo xfdesktop4 ;;
     packaged-jre) echo default-jre-headless ;;
     xsetroot) echo x11-xserver-utils ;;
     xmessage | xprop) echo x11-utils ;;
