@@ -14,16 +14,6 @@
   <name>Usher broker core</name>
   <description>The deterministic core: commands in, decisions and events out. The JDK and nothing else.</description>
 
-  <properties>
-    <!-- What a newer JDK may change: letters and time zones, reflection, and so the decisions and their digests. -->
-    <test.newer.classes>
-      io/usher/core/model/**/*Test.java,
-      io/usher/core/replay/*Test.java,
-      io/usher/core/state/digest/*Test.java,
-      io/usher/core/transcript/*Test.java
-    </test.newer.classes>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -12,192 +12,26 @@
 
   <artifactId>usher-broker-node</artifactId>
   <name>Usher broker node</name>
-  <description>The broker process: replication, API, agent and command line.</description>
-
-  <properties>
-    <!-- Groups of brokers in one process hold elections and end, which is waiting above all. -->
-    <test.forks>6</test.forks>
-    <!--
-      What a newer JDK may change: TLS and keys, sockets and native memory, HTTP, processes, files, texts, numbers and
-      times as people read them, and a site of real brokers. The rest computes the same from the same class files.
-    -->
-    <test.newer.classes>
-      io/usher/node/agent/load/*Test.java,
-      io/usher/node/agent/session/*Test.java,
-      io/usher/node/api/CertificateRotationTest.java,
-      io/usher/node/api/TokenDoorTest.java,
-      io/usher/node/api/server/*Test.java,
-      io/usher/node/broker/BrokerNodeTest.java,
-      io/usher/node/cli/**/*Test.java,
-      io/usher/node/config/*Test.java,
-      io/usher/node/files/*Test.java,
-      io/usher/node/gateway/*Test.java,
-      io/usher/node/host/*Test.java,
-      io/usher/node/http/*Test.java,
-      io/usher/node/notice/*Test.java,
-      io/usher/node/oidc/*Test.java,
-      io/usher/node/primary/RecurrenceTest.java,
-      io/usher/node/process/*Test.java,
-      io/usher/node/replication/raft/GroupTest.java,
-      io/usher/node/replication/raft/TlsGroupTest.java,
-      io/usher/node/replication/storage/*Test.java,
-      io/usher/node/telemetry/*Test.java,
-      io/usher/node/ticket/*Test.java,
-      io/usher/node/tls/*Test.java,
-      io/usher/node/wire/*Test.java
-    </test.newer.classes>
-  </properties>
+  <description>Assembles server, agent, gateway and CLI into the program usher and its installation.</description>
 
   <dependencies>
-    <!-- First in the class path: outside the jar of commands its classes are in no archive, and are searched for. -->
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-agent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-server</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>io.usher</groupId>
-      <artifactId>usher-broker-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.usher</groupId>
-      <artifactId>usher-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.usher</groupId>
-      <artifactId>usher-proto</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <!-- Checks bearer tokens. -->
-    <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-protobuf</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <!-- Reads the PROXY protocol, with which load balancers tell a gateway whom they forward. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-haproxy</artifactId>
-    </dependency>
-    <!-- Linux' own way to wait for connections: a tenth less work. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-util</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
-    </dependency>
-    <!-- Makes certificates, for the private authority alone. -->
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jul-to-slf4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <!-- Signs a ticket in a hundredth of the time that the JDK's own Ed25519 takes, for agents of release 0.1.0. -->
-    <dependency>
-      <groupId>software.amazon.cryptools</groupId>
-      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
-      <classifier>${native.classifier}</classifier>
-    </dependency>
-    <!-- Lets agents call PAM and the C library's account functions, which Java 17 cannot do by itself. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <!-- Rewrites a few classes of libraries so that commands start sooner: see ClassPatches. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <!-- Last in the class path, since only gateways load them. The portal: HTTP, WebSocket, cookies, compression. -->
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web</artifactId>
-    </dependency>
     <!-- Annotations that Vert.x carries; javac warns without them. -->
     <dependency>
       <groupId>io.vertx</groupId>
@@ -209,12 +43,42 @@
       <artifactId>vertx-codegen-json</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Checks passwords and reads groups in LDAP and Active Directory. -->
     <dependency>
-      <groupId>com.unboundid</groupId>
-      <artifactId>unboundid-ldapsdk</artifactId>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
     </dependency>
 
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-agent</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-common</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-rdp</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-web</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
@@ -243,35 +107,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>io/usher/node/cli/version.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>io/usher/node/cli/version.properties</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>src/main/npm/node_modules/@devolutions/iron-remote-desktop</directory>
-        <targetPath>io/usher/node/portal/pages/rdp</targetPath>
-        <includes>
-          <include>iron-remote-desktop.js</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>src/main/npm/node_modules/@devolutions/iron-remote-desktop-rdp</directory>
-        <targetPath>io/usher/node/portal/pages/rdp</targetPath>
-        <includes>
-          <include>iron-remote-desktop-rdp.js</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
@@ -280,7 +115,7 @@
             <manifest>
               <!-- The exact jars in a fixed order: what else lies in lib is never loaded. -->
               <addClasspath>true</addClasspath>
-              <mainClass>io.usher.node.cli.Main</mainClass>
+              <mainClass>io.usher.node.command.Main</mainClass>
             </manifest>
           </archive>
         </configuration>
@@ -309,16 +144,20 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The RDP client of the portal, as its lock file pins it. -->
-            <id>rdp-client</id>
-            <phase>generate-resources</phase>
+            <id>class-list</id>
+            <phase>package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>npm</executable>
-              <workingDirectory>src/main/npm</workingDirectory>
-              <commandlineArgs>ci --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error --fetch-timeout=60000 --fetch-retries=4</commandlineArgs>
+              <executable>${project.basedir}/src/main/assembly/list-classes</executable>
+              <arguments>
+                <argument>${project.build.directory}/usher</argument>
+                <argument>${project.build.directory}/broker.classlist</argument>
+              </arguments>
+              <environmentVariables>
+                <JAVA_HOME>${java.home}</JAVA_HOME>
+              </environmentVariables>
             </configuration>
           </execution>
           <execution>
@@ -338,39 +177,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Brokers, agents and gateways have native sockets, other tests those of commands. Not with -Dtest=…. -->
-      <id>native-sockets</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>native-sockets</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-                  <includes>
-                    <include>io/usher/node/gateway/*Test.java</include>
-                    <include>io/usher/node/wire/*Test.java</include>
-                  </includes>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-native-sockets</reportsDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

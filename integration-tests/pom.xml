@@ -15,8 +15,8 @@
   <description>Real processes, faults, history checks, benchmarks and real desktops.</description>
 
   <properties>
-    <!-- Each starts brokers by the half-dozen. With three at a time on two slow cores they time out of one another. -->
-    <test.forks>2</test.forks>
+    <!-- These tests wait for half of their time, so one process for each core would leave the cores idle. -->
+    <test.forks>1.5C</test.forks>
   </properties>
 
   <dependencies>
@@ -171,4 +171,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!--
+        The full run starts hundreds of brokers, so it pays to give them a class archive with the broker's classes.
+        Tests that start bin/usher keep the archive that users have.
+      -->
+      <id>broker-archive</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/../broker-node/target/usher/lib/archive-classes</executable>
+                  <arguments>
+                    <argument>${project.basedir}/../broker-node/target/broker.classlist</argument>
+                    <argument>${project.build.directory}/broker.jsa</argument>
+                  </arguments>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <usher.archive>${project.build.directory}/broker.jsa</usher.archive>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -55,6 +55,11 @@
           <checkStaleness>true</checkStaleness>
           <!-- Short: a descriptor path inside the module, not inside the local repository. -->
           <temporaryProtoFileDirectory>${project.build.directory}/protoc-dependencies</temporaryProtoFileDirectory>
+          <!-- The API reference is generated from this file, which has the comments. It is not packaged. -->
+          <writeDescriptorSet>true</writeDescriptorSet>
+          <includeSourceInfoInDescriptorSet>true</includeSourceInfoInDescriptorSet>
+          <descriptorSetOutputDirectory>${project.build.directory}/descriptors</descriptorSetOutputDirectory>
+          <descriptorSetFileName>usher.binpb</descriptorSetFileName>
         </configuration>
         <executions>
           <execution>

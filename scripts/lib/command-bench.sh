@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# scripts/bench --command: the processor time of 'usher pool list' against that of 'java -version', in turns.
+# scripts/bench --command: the CPU time of a few commands, measured in turns.
 
 # Prints the milliseconds of processor time, user and system, that a command takes.
 processor_time() {
@@ -43,17 +43,14 @@ create_pool() {
   done
 }
 
-# Prints the median and the range of a column of the measurements, as multiples of the first column.
+# Prints the median and the range of a column of the measurements, in seconds.
 report() {
-  awk -v column="$2" '{ print $column / $1, $column }' "$work/times" | LC_ALL=C sort -n | awk -v name="$1" '
-    { ratio[NR] = $1; sum += $2 }
-    END {
-      median = ratio[int((NR + 1) / 2)]
-      printf "%-32s %4.0f ms  %4.1f times (%.1f-%.1f)\n", name, sum / NR, median, ratio[1], ratio[NR]
-    }'
+  cut -f "$2" "$work/times" | sort -n | LC_ALL=C awk -v name="$1" '
+    { seconds[NR] = $1 / 1000 }
+    END { printf "%-32s %.2f s of CPU (%.2f-%.2f)\n", name, seconds[int((NR + 1) / 2)], seconds[1], seconds[NR] }'
 }
 
-# Usage: bench_command INSTALLATION PAIRS
+# Usage: bench_command INSTALLATION ROUNDS
 bench_command() {
   local java="${JAVA_HOME:+$JAVA_HOME/bin/}java" port pki round
   usher="$1/bin/usher" work="$(mktemp -d)" brokers=()
@@ -74,9 +71,6 @@ api-tls: {certificate: '$pki/b1/api.crt', key: '$pki/b1/api.key', client-ca: '$p
   create_pool "$work/tls.log" "${tls[@]}"
   export XDG_CONFIG_HOME="$work"
   "$usher" login "${tls[@]}" --site usher >/dev/null
-  # All that the start script needs, and no openssl.
-  mkdir "$work/bin"
-  ln -s "$(command -v bash)" "$(command -v readlink)" "$(command -v "$java")" "$work/bin"
   for ((round = 0; round < $2; round++)); do
     {
       processor_time "$java" -version
@@ -85,7 +79,6 @@ api-tls: {certificate: '$pki/b1/api.crt', key: '$pki/b1/api.key', client-ca: '$p
       processor_time "$usher" pool list "${socket[@]}"
       processor_time "$usher" pool list
       processor_time "$usher" pool update office --description "round $round"
-      PATH="$work/bin" processor_time "$usher" pool list
     } | paste -s
   done >"$work/times"
   "$java" -version 2>&1 | sed -n 1p
@@ -95,5 +88,4 @@ api-tls: {certificate: '$pki/b1/api.crt', key: '$pki/b1/api.key', client-ca: '$p
   report "usher pool list, local socket" 4
   report "usher pool list, signed in" 5
   report "usher pool update, signed in" 6
-  report "usher pool list, no OpenSSL" 7
 }

@@ -87,12 +87,23 @@ mount_own_root() {
 # Leaves the services of this machine out, and what would ask for its devices.
 prepare_systemd() {
   local root=$1 unit
-  rm -rf "$root"/etc/systemd/system/{multi-user,getty,timers,sysinit,sockets}.target.wants
+  rm -rf "$root"/etc/systemd/system/{multi-user,getty,timers,sysinit,sockets}.target.wants "$root"/etc/rc?.d/*
+  # Nobody reads the index of manual pages, which every installation would update.
+  rm -f "$root/var/lib/man-db/auto-update"
   for unit in systemd-udevd.service systemd-udevd-{control,kernel}.socket systemd-udev-trigger.service getty.target \
     systemd-{sysctl,random-seed,remount-fs,modules-load,binfmt}.service proc-sys-fs-binfmt_misc.automount; do
     ln -sf /dev/null "$root/etc/systemd/system/$unit"
   done
+  # Seven JVMs share the cores for a few minutes, too short for the optimizing compiler to pay off.
+  mkdir -p "$root/etc/systemd/system.conf.d"
+  printf '[Manager]\nDefaultEnvironment=USHER_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' \
+    >"$root/etc/systemd/system.conf.d/lab.conf"
   echo "$name" >"$root/etc/hostname"
+  # The lab has no name server, so a lookup must fail at once instead of timing out.
+  rm -f "$root"/etc/{hosts,resolv.conf}
+  printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$name" >"$root/etc/hosts"
+  # systemd would take the id of D-Bus, which all machines have from this one.
+  rm -f "$root/var/lib/dbus/machine-id"
   : >"$root/etc/machine-id"
   : >"$root/etc/fstab"
 }

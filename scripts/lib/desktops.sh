@@ -13,6 +13,8 @@ DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad 
 DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser packaged-jre curl findmnt setpriv)
 # The desktop of the README's ten commands.
 DESKTOP_TEST_TOOLS+=(xfce4-session xfwm4 xfdesktop xfce4-panel dbus-launch)
+# For files in a tab, and the second browser.
+DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {
@@ -24,11 +26,7 @@ require_desktop_tools() {
   [[ "$(id -u)" == 0 ]] || cannot "real desktops need root, for namespaces; start again with sudo"
   can_run_desktops || cannot "this machine forbids new namespaces, so no session hosts can be made on it"
   confirm_installation "${tools[@]}"
-  if command -v xrdp >/dev/null && [[ -e /usr/lib/xorg/modules/libxorgxrdp.so ]]; then
-    require_tools "${tools[@]}"
-  else
-    install_without_services "${tools[@]}"
-  fi
+  require_tools "${tools[@]}"
 }
 
 # A desktop's worth of packages is more than a build needs: the user at the terminal decides, elsewhere --yes does.
@@ -42,26 +40,6 @@ confirm_installation() {
   [[ -t 0 ]] || cannot "missing: ${missing[*]}; start again with --yes to have them installed"
   read -r -p "Real desktops need ${missing[*]}. Install them? [y/N] " answer || true
   [[ "$answer" == [yY]* ]] || cannot "nothing was installed"
-}
-
-# The package of xrdp would begin to serve desktops of this machine to everybody; the lab starts its own. One that was
-# there before goes on.
-install_without_services() {
-  local policy=/usr/sbin/policy-rc.d status=0 had_xrdp=false
-  command -v xrdp >/dev/null && had_xrdp=true
-  # In a subshell, so that the policy goes away however the installation ends.
-  (
-    if [[ ! -e "$policy" ]]; then
-      trap 'rm -f "$policy"' EXIT
-      printf '#!/bin/sh\nexit 101\n' >"$policy"
-      chmod 755 "$policy"
-    fi
-    require_tools "$@"
-  ) || status=$?
-  if [[ "$had_xrdp" == false ]] && command -v systemctl >/dev/null && [[ -d /run/systemd/system ]]; then
-    systemctl disable --quiet xrdp xrdp-sesman 2>/dev/null || true
-  fi
-  ((status == 0)) || exit "$status"
 }
 
 # Tells the story of real desktops: run_desktop_demo ROOT true|false, whether to stay. Needs what scripts/build makes.

@@ -3,19 +3,27 @@
 
 : "${root:?}"
 
-# Builds each release that .usher/releases does not hold yet. Status 1 if one of them cannot be built.
+# Builds the releases that .usher/releases does not hold yet, side by side, since javac uses one core. Status 1 if one
+# of them cannot be built.
 build_previous_releases() {
-  local commit status=0
+  local commit build builds=() status=0
   while read -r commit _; do
-    [[ -f "$root/.usher/releases/$commit/lib/usher-broker-node.jar" ]] || build_release "$commit" || status=1
+    if [[ ! -f "$root/.usher/releases/$commit/lib/usher-broker-node.jar" ]]; then
+      build_release "$commit" &
+      builds+=($!)
+    fi
   done < <(grep -v '^#' "$root/integration-tests/src/test/previous-releases")
+  for build in "${builds[@]}"; do
+    wait "$build" || status=1
+  done
   return "$status"
 }
 
 # The steps are chained, because set -e does not apply to a function whose status is tested. exec.skip leaves out
 # the portal's RDP client, which brokers do not use, and the class archive, which is void once it has been moved.
+# Builds that download at the same time must not share a partial file.
 build_release() {
-  local commit="$1" release="$root/.usher/releases/$1" sources="$root/.usher/releases/sources"
+  local commit="$1" release="$root/.usher/releases/$1" sources="$root/.usher/releases/$1-sources"
   if ! git -C "$root" cat-file -e "$commit^{commit}" 2>/dev/null; then
     warn "error: the released commit $commit is not in this clone; run 'git fetch --unshallow'"
     return 1

@@ -1,6 +1,23 @@
 # shellcheck shell=bash
 # Sums up a run of scripts/test from Maven's log and reports. To be sourced with the root as the current folder.
 
+# In a full run, only a test whose reason starts with these words may be skipped: it needs something of the machine
+# that cannot be installed.
+UNSUPPORTED="unsupported here:"
+
+# The folders of all Maven modules, however deeply they are nested.
+modules() {
+  find . \( -name '.?*' -o -name node_modules -o -name src -o -name target \) -prune -o -name pom.xml -printf '%h\n'
+}
+
+# The folders with the test reports of all modules.
+report_folders() {
+  local module
+  while read -r module; do
+    compgen -G "$module/target/*-reports*" || true
+  done < <(modules)
+}
+
 # Prints "class.method: reason" for each skipped test in the given XML reports.
 skipped_in() {
   (($# > 0)) || return 0
@@ -22,16 +39,13 @@ skipped_in() {
 # The skipped tests of all modules.
 skipped_tests() {
   local reports
-  mapfile -t reports < <(compgen -G '*/target/*-reports*/TEST-*.xml'; compgen -G '*/*/target/*-reports*/TEST-*.xml')
+  mapfile -t reports < <(report_folders | xargs --no-run-if-empty -I {} find {} -name 'TEST-*.xml')
   skipped_in "${reports[@]}" | sort -u
 }
 
-# Those of them that a full run requires: the desktop, upgrade and browser tests.
-skipped_required_tests() {
-  local reports
-  mapfile -t reports < <(compgen -G 'integration-tests/target/failsafe-reports-*/TEST-*.xml'
-    compgen -G 'integration-tests/target/failsafe-reports/TEST-io.usher.it.browser.*.xml')
-  skipped_in "${reports[@]}" | sort -u
+# Whether a line of skipped_tests gives the machine as its reason.
+is_unsupported() {
+  [[ "$1" == *"$UNSUPPORTED"* ]]
 }
 
 # The integration test classes with a tag.

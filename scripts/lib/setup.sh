@@ -27,8 +27,8 @@ leave_to_owner() {
   local path made=()
   : "${root:?}"
   [[ "$(id -u)" == 0 ]] || return 0
-  for path in "$root"/.usher "$root"/target "$root"/*/target "$root"/*/src/{main/npm,test/browser}/node_modules \
-    "$root"/{proto,scripts/js}/node_modules; do
+  for path in "$root"/.usher "$root"/target "$root"/{*,*/*}/target "$root"/{proto,scripts/js}/node_modules \
+    "$root"/{*,*/*}/src/{main/npm,test/browser}/node_modules; do
     [[ ! -e "$path" ]] || made+=("$path")
   done
   ((${#made[@]} == 0)) || chown -R --reference="$root/pom.xml" "${made[@]}"
@@ -48,6 +48,13 @@ package_of() {
     jdk) newest_choice openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless default-jdk-headless ;;
     dpkg-deb) echo dpkg ;;
     rpmbuild) echo rpm ;;
+    fusermount3) echo fuse3 ;;
+    firefox) newest_choice firefox-esr firefox ;;
+    zbarimg) echo zbar-tools ;;
+    man) echo man-db ;;
+    chattr) echo e2fsprogs ;;
+    systemd-analyze) echo systemd ;;
+    promtool) newest_choice promtool prometheus ;;
     ip | ss) echo iproute2 ;;
     node) echo nodejs ;;
     ps | pgrep) echo procps ;;
@@ -136,6 +143,8 @@ has_tool() {
     python3) [[ -x /usr/bin/python3 ]] ;; # Users of the lab cannot reach one in the caller's home.
     fonts-dejavu-core) [[ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ]] ;;
     systemd) [[ -x /lib/systemd/systemd ]] ;;
+    postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null ;;
+    samba-*) dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed ;;
     # One that apt knows of, since Usher's package depends on it.
     packaged-jre) dpkg-query --show --showformat '${db:Status-Status} ${Provides}\n' |
       grep '^installed .*java17-runtime-headless' >/dev/null ;;
@@ -173,7 +182,30 @@ install_tools() {
   for tool in "$@"; do
     packages+=("$(package_of "$tool")")
   done
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-    apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=600 "${packages[@]}" </dev/null >/dev/null \
-    || cannot "could not install ${packages[*]}; install them by hand and start again"
+  install_packages "${packages[@]}" || cannot "could not install ${packages[*]}; install them by hand and start again"
+}
+
+# Installs packages and leaves their servers off: xrdp would offer desktops of this machine to everybody, and the tests
+# start their own. A server that was there before goes on. Uses as_root of its caller.
+install_packages() {
+  local policy=/usr/sbin/policy-rc.d status=0 service new_services=()
+  for service in xrdp xrdp-sesman prometheus postgresql nginx slapd smbd nmbd samba-ad-dc; do
+    [[ -e "/lib/systemd/system/$service.service" ]] || new_services+=("$service")
+  done
+  # In a subshell, so that the policy goes away however the installation ends.
+  (
+    if [[ ! -e "$policy" ]]; then
+      trap '"${as_root[@]}" rm -f "$policy"' EXIT
+      printf '#!/bin/sh\nexit 101\n' | "${as_root[@]}" tee "$policy" >/dev/null
+      "${as_root[@]}" chmod 755 "$policy"
+    fi
+    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
+      apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=600 "$@" </dev/null >/dev/null
+  ) || status=$?
+  for service in "${new_services[@]}"; do
+    if [[ -d /run/systemd/system && -e "/lib/systemd/system/$service.service" ]]; then
+      "${as_root[@]}" systemctl disable --quiet "$service" || warn "warning: $service will start at the next boot"
+    fi
+  done
+  return "$status"
 }

@@ -22,6 +22,8 @@ ensure_built() {
   if needs_build; then
     say "Building; the first time this fetches libraries and takes some minutes"
     "$root/scripts/build" >&2
+    # Maven leaves a jar alone whose contents have not changed, as after a change to the manual.
+    touch "$root"/integration-tests/target/usher-integration-tests-*.jar
   fi
 }
 

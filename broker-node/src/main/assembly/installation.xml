@@ -36,7 +36,6 @@
       <includes>
         <include>io.netty:netty-transport-native-epoll:*</include>
         <include>org.apache.ratis:ratis-thirdparty-misc:*</include>
-        <include>software.amazon.cryptools:*</include>
       </includes>
       <unpack>true</unpack>
       <unpackOptions>

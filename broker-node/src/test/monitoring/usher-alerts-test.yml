@@ -44,11 +44,11 @@ tests:
         exp_alerts:
           - exp_labels: {site: demo, severity: critical}
             exp_annotations:
-              summary: "Site demo has no primary: nobody is assigned"
+              summary: "Site demo has no primary: users cannot start sessions"
               description: >-
-                No broker that Prometheus reaches knows a primary, which takes more than half of the brokers. Sessions
-                go on. 'usher cluster status' shows which brokers do not answer: start them again, their logs say why
-                they ended. If more than half are lost for good, 'usher site recover' goes on with what is left.
+                None of the brokers that Prometheus reaches knows of a primary; electing one needs a majority of the
+                brokers. Running sessions continue. 'usher cluster status' shows which brokers are down: restart them,
+                and check their logs for the cause. If a majority is permanently lost, use 'usher site recover'.
 
   - name: no broker of a site answers any more
     interval: 30s
@@ -106,9 +106,9 @@ tests:
             exp_annotations:
               summary: "Hosts of pool desks of site demo are lost: 2"
               description: >-
-                Their agents are silent, so nobody is sent there. 'usher host list' shows which hosts are lost. Look
-                whether the machine runs, reaches the brokers, and has a running agent. 'usher host remove' forgets one
-                that will not come back.
+                Their agents are not responding, so they get no new sessions. 'usher host list' shows which hosts are
+                lost. Check that the machine is up, can reach the brokers, and runs its agent. If a host will not come
+                back, remove it with 'usher host remove'.
 
   - name: a clock that is wrong and a disabled broker are told, and clocks that agree are not
     interval: 30s
@@ -151,17 +151,17 @@ tests:
         exp_alerts:
           - exp_labels: {site: demo, severity: warning}
             exp_annotations:
-              summary: "Brokers of site demo fail to answer calls"
+              summary: "Brokers of site demo are failing API calls"
               description: >-
-                10% of the calls to the API fail for a reason that lies with the brokers. The label outcome of
-                usher_api_call_duration_seconds_count says which, the logs of the brokers say why, and 'usher cluster
-                status' shows whether all of them keep up.
+                10% of API calls fail with server errors. The outcome label of usher_api_call_duration_seconds_count
+                shows which errors, the broker logs show why, and 'usher cluster status' shows whether a broker is
+                lagging.
       - alertname: UsherGatewayRefuses
         eval_time: 29m
         exp_alerts:
           - exp_labels: {job: gateways, instance: g1, reason: session_host_down, severity: warning}
             exp_annotations:
-              summary: "Gateway g1 refuses clients: session_host_down"
+              summary: "Gateway g1 is refusing clients: session_host_down"
               description: >-
-                20 within ten minutes. The log of the gateway names them. 'usher cluster status' shows whether the
-                brokers serve, 'usher host list' whether the hosts are up.
+                20 clients were refused in the last ten minutes. The gateway log lists them. 'usher cluster status'
+                shows whether the brokers are available, and 'usher host list' whether the hosts are up.

@@ -133,6 +133,19 @@ class DesktopSessionTest(HelperTest):
         self.window("usher-message")
         self.window("editor")
 
+    def test_a_log_off_ends_the_session_before_the_window_manager_was_noticed(self):
+        self.script("wmctrl", '[ "$1" != -m ] && exec /usr/bin/wmctrl "$@"')
+        self.script("xprop", '[ "$2" != -id ] || echo yes >window-seen; exec /usr/bin/xprop "$@"')
+        self.env["PATH"] = f"{self.home}:{self.env['PATH']}"
+        self.set_desktop(self.script("desktop", f"echo $$ >desktop.pid; exec openbox --startup {self.home}/notes"))
+        self.script("notes", terminal("notes"))
+        self.start()
+        self.send(type="desktop", launch="1", resource="desktop")
+        self.read("window-seen")
+
+        os.kill(int(self.read("desktop.pid")), signal.SIGTERM)
+        self.assertEqual([], [state for state in self.await_end() if state["failure"]])
+
     def test_without_an_agent_it_starts_the_desktop_and_sigterm_ends_both(self):
         self.start_helper()
         desktop = int(self.read("desktop.pid"))

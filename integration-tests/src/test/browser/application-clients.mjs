@@ -57,11 +57,11 @@ export class Tab {
 
   async chooseStale(name) {
     await this.choose(name);
-    await this.page.getByRole("heading", { name: "This is no longer running" }).waitFor();
+    await this.page.getByRole("heading", { name: "No longer running" }).waitFor();
   }
 
   async startAgain() {
-    await this.page.getByRole("button", { name: "Start it again" }).click();
+    await this.page.getByRole("button", { name: "Start again" }).click();
     await this.awaitConnected();
   }
 

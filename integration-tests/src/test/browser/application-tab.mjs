@@ -46,7 +46,9 @@ export async function reconnectWithoutStarting(tab) {
   await awaitTitle(page, "Text editor");
   await reconnecting(tab, () => page.reload());
   await reconnecting(tab, () => tab.resize(960, 640));
+  await page.getByRole("button", { name: "Keys and settings" }).click();
   await reconnecting(tab, () => page.locator("#keyboard").selectOption("en-GB"));
+  await page.getByRole("button", { name: "Keys and settings" }).click();
   await page.locator("#back").click();
   await page.locator(".tile.running").waitFor();
   assert.deepEqual(await page.locator(".tile.running .name").allTextContents(), ["Text editor"]);
@@ -60,14 +62,14 @@ export async function giveWayToSecondTab(tab) {
   const second = await tab.page.context().newPage();
   await second.goto(PORTAL);
   await second.getByRole("link", { name: "Text editor" }).click();
-  await tab.awaitEnd("Your session continues in another tab or on another device.");
-  await awaitTitle(tab.page, "The connection has ended");
+  await tab.awaitEnd("Your session was opened in another tab or on another device.");
+  await awaitTitle(tab.page, "Disconnected");
   const [{ fence }] = await sessionsOf(tab);
   await awaitTitle(second, "Text editor");
   assert.ok(await second.locator("#curtain").isHidden());
   assert.equal((await sessionsOf(tab))[0].fence, fence);
   await second.close();
-  await reconnecting(tab, () => tab.page.getByRole("button", { name: "Open here again" }).click());
+  await reconnecting(tab, () => tab.page.getByRole("button", { name: "Reconnect" }).click());
   assert.deepEqual(await tab.screen.pids("galculator"), []);
   await assertSameScreen(tab);
 }

@@ -165,7 +165,7 @@ export async function openApplicationOnDesktop(client) {
 
 export async function logOff(client) {
   await client.screen.run("openbox", "--exit");
-  await client.awaitEnd("You are logged off from the desktop.");
+  await client.awaitEnd("You have been logged off from the desktop.");
   await awaitNoSession(client);
   await assertRunningTiles(client);
 }
@@ -176,7 +176,7 @@ export async function closeLastApplication(client) {
   await awaitRunning(client, "calc");
   await client.holdTiles();
   await closeWindow(client, CALCULATOR);
-  await client.awaitEnd("Your last application has closed, and your session has ended.");
+  await client.awaitEnd("Your session ended because your last application closed.");
   await awaitNoSession(client);
   await client.chooseStale("Calculator");
   assert.deepEqual(await sessionsOf(client), []);

@@ -15,7 +15,7 @@ const QUIET = [
 export async function withBrowser(story, flags = []) {
   const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync);
   if (!executablePath) {
-    throw new Error("expected chromium on the PATH, found none; scripts/test installs it");
+    throw new Error("expected chromium on the PATH, found none; scripts/test --full installs it");
   }
   const browser = await chromium.launch({ executablePath, args: [...QUIET, ...flags] });
   try {

@@ -1,6 +1,7 @@
 // A day in the console of a real broker without TLS. Argument: its address. The hosts h-1 to h-3 join the pool office.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { newPage, withBrowser } from "./browser.mjs";
 import { Site } from "./site.mjs";
@@ -28,17 +29,17 @@ async function search(page, text) {
 async function aNewSitePublishesItsFirstDesktop(page) {
   await page.getByRole("heading", { name: "Welcome to it" }).waitFor();
   await button(page, "Publish").click();
-  await page.getByLabel("Id", { exact: true }).fill("Not an id");
-  await dialog(page).getByText("This would not work.").waitFor();
+  await page.getByLabel("ID", { exact: true }).fill("Not an id");
+  await dialog(page).getByText("The change cannot be applied.").waitFor();
   assert.ok(await button(dialog(page), "Publish").isDisabled());
-  await page.getByLabel("Id", { exact: true }).fill("desktop");
-  await page.getByLabel("Name for users").fill("Anna's <b>desk</b>");
-  await dialog(page).getByText("The dry run passed").waitFor();
+  await page.getByLabel("ID", { exact: true }).fill("desktop");
+  await page.getByLabel("Display name").fill("Anna's <b>desk</b>");
+  await dialog(page).getByText("Dry run passed").waitFor();
   assert.equal(await dialog(page).locator("code").textContent(),
     "usher resource create desktop --kind=desktop --display-name='Anna'\\''s <b>desk</b>' --pool=office");
   assert.deepEqual((await site.call("ResourceService/ListResources")).resources, [], "a dry run changes nothing");
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 32, height: 32 } });
-  await page.getByLabel("Picture").selectOption("From a file");
+  await page.getByLabel("Icon").selectOption("Upload a file");
   await page.getByLabel("PNG file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });
   await confirm(page, "Publish");
   const { resource } = await site.call("ResourceService/GetResource", { name: "resources/desktop" });
@@ -50,14 +51,20 @@ async function aNewSitePublishesItsFirstDesktop(page) {
 async function theHelpDeskHelpsAUserWithAHostileName(page) {
   await site.logOn({ user: HOSTILE, resource: "resources/desktop", clientName: "<script>alert(2)</script>" });
   await site.until("SessionService/ListSessions", {}, ({ sessions }) => sessions[0].state === "STATE_ACTIVE");
-  await search(page, HOSTILE);
+  await visit(page, "Sessions");
+  await page.getByLabel("User contains").fill("nobody");
+  await page.getByText("No sessions match.").waitFor();
+  await page.getByLabel("User contains").fill("ONERROR");
+  await row(page, HOSTILE).waitFor();
+  await search(page, "src=x");
+  await page.getByRole("region", { name: "Similar names" }).getByRole("link", { name: HOSTILE }).click();
   await button(page, "Message").click();
   assert.equal(await page.locator("h1 bdi").textContent(), HOSTILE);
   assert.equal(await page.locator("main img, main script, main b, dialog img").count(), 0, "names are only text");
 
   // The broker gets the message, and its answer is lost.
   await page.getByLabel("Text").fill("Please save your work.");
-  await dialog(page).getByText("The message reaches 1 connected session.").waitFor();
+  await dialog(page).getByText("The message will be sent to 1 connected session.").waitFor();
   await page.route("**/RequestActions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
   await button(dialog(page), "Send").click();
   await confirm(page, "Try again");
@@ -76,20 +83,21 @@ async function theHelpDeskHelpsAUserWithAHostileName(page) {
 async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await visit(page, "Published");
   await button(page, "Edit desktop").click();
-  await page.getByLabel("Only for these groups").fill("staff");
+  await page.getByLabel("Allowed groups").fill("staff");
   await confirm(page, "Save");
   await site.attempt("SessionService/AssignSession", { user: "zoe", resource: "resources/desktop", groups: ["hr"] });
   await search(page, "zoe");
-  await page.getByText(/^No session: a filtering rule refuses the user/).waitFor();
+  await page.getByText(/^No session: a filtering rule denies access to the user/).waitFor();
   await page.getByText("denied: no rule of resources/desktop allows it").waitFor();
+  await page.screenshot({ path: "target/pictures/console-user.png" });
 
-  await visit(page, "Changes");
+  await visit(page, "Audit log");
   await button(row(page, "Update resource"), "Undo").click();
   await confirm(page, "Undo");
   await row(page, "Update resource").getByText("undone").waitFor();
   await search(page, "zoe");
-  await page.getByRole("link", { name: "Try a logon to desktop" }).click();
-  await page.getByText("would ask for desktop and get h-").waitFor();
+  await page.getByRole("link", { name: "Simulate logon to desktop" }).click();
+  await page.getByText("would request desktop and get h-").waitFor();
 }
 
 async function aHostIsDrainedByKeyboardAmongMany(page) {
@@ -102,32 +110,54 @@ async function aHostIsDrainedByKeyboardAmongMany(page) {
   assert.equal(await row(page, "lost-").count(), 100, "the lost hosts come first");
   await page.getByRole("link", { name: "Next page" }).click();
   await row(page, "h-3").waitFor();
-  await page.getByRole("link", { name: "Sessions" }).click();
+  await page.getByRole("main").getByRole("link", { name: "Sessions" }).click();
   await page.locator("tbody tr:first-child", { hasText: id }).filter({ hasText: "1 of" }).waitFor();
   await page.getByLabel("Name contains").pressSequentially(id);
   await page.getByText("1 host", { exact: true }).waitFor();
 
   await button(page, `Drain host ${id}`).press("Enter");
   await dialog(page).getByText("1 user has a session there.").waitFor();
+  await dialog(page).screenshot({ path: "target/pictures/console-dialog.png" });
   await page.keyboard.press("Enter");
   await row(page, id).getByText("draining").waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.ariaLabel), `Open host ${id}`, "the focus is back");
+  assert.equal(await page.evaluate(() => document.activeElement.ariaLabel), `Enable host ${id}`, "the focus is back");
   await page.keyboard.press("Enter");
-  await confirm(page, "Open");
+  await confirm(page, "Enable");
   await site.until("HostService/GetHost", { name: host }, (found) => found.host.logonControl.endsWith("ENABLED"));
+}
+
+async function theReportsTellWhoUsedTheSite(page) {
+  await site.attempt("SessionService/AssignSession",
+    { user: "=1+1", resource: "resources/nothing", clientAddress: "203.0.113.9" });
+  await visit(page, "Reports");
+  await page.getByRole("table", { name: "Totals by day" }).waitFor();
+  await page.getByLabel("Report").selectOption("Totals by user");
+  await row(page, "bob").waitFor();
+  await page.getByLabel("Report").selectOption("All events");
+  await page.getByRole("row").filter({ hasText: "session end" }).filter({ hasText: HOSTILE }).waitFor();
+  assert.equal(await page.locator("main img").count(), 0, "names are only text");
+  await page.screenshot({ path: "target/pictures/console-access-events.png" });
+
+  await page.getByLabel("Report").selectOption("Failures");
+  await page.getByRole("table", { name: "Failures" }).getByText("access denied").waitFor();
+  await page.getByLabel("Only this user").fill("=1+1");
+  await page.getByText("access denied").waitFor({ state: "hidden" });
+  const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Download CSV").click()]);
+  assert.match(await readFile(await saved.path(), "utf8"),
+    /^\uFEFFtime,event,.+\r\n\S+,launch-refused,'=1\+1,203.0.113.9,,,nothing,,,resource-not-found,1,\S+\r\n$/);
 }
 
 async function maintenanceIsPlannedAndWatched(page) {
   await visit(page, "Schedules");
-  await button(page, "Plan maintenance").click();
-  await page.getByLabel("Id", { exact: true }).fill("patch");
-  await page.getByLabel("When").selectOption("Every Sunday");
-  await confirm(page, "Plan");
+  await button(page, "Schedule maintenance").click();
+  await page.getByLabel("ID", { exact: true }).fill("patch");
+  await page.getByLabel("Repeat").selectOption("Every Sunday");
+  await confirm(page, "Create");
   await row(page, "patch").getByText("Every Sunday at 02:00").waitFor();
 
   await visit(page, "Notifications");
   await button(page, "New rule").click();
-  await page.getByLabel("Id", { exact: true }).fill("lost");
+  await page.getByLabel("ID", { exact: true }).fill("lost");
   await page.getByLabel("Notify about").selectOption("Lost hosts");
   await confirm(page, "Save");
   await row(page, "lost").getByText("Lost hosts: above 90 for 5 min").waitFor();
@@ -139,7 +169,7 @@ async function theOverviewTellsHowFullTheSiteWas(page) {
     .map((peakSessions, hour) => ({ startTime: `2026-03-02T0${hour}:00:00Z`, peakSessions, seats: 8 }));
   await page.route("**/ListPoolUsage", (route) => route.fulfill({ json: { hours } }));
   await visit(page, "Overview");
-  await page.getByText(/At most 8 sessions, on Mon,? 2 Mar.+01:00: 100 % of the seats. All seats were taken in 1 hour/)
+  await page.getByText(/Peak: 8 sessions on Mon,? 2 Mar.+01:00 \(100 % of capacity\). Capacity was reached in 1 hour/)
     .waitFor();
 }
 
@@ -152,11 +182,11 @@ async function everyPageFitsOnAPhone(page) {
       await page.setViewportSize({ width, height: 640 });
       await page.emulateMedia({ colorScheme });
       await fits(`${name} in ${width}`);
-      await page.screenshot({ path: `target/pictures/console-${name.toLowerCase()}-${width}.png` });
+      await page.screenshot({ path: `target/pictures/console-${name.toLowerCase().replace(" ", "-")}-${width}.png` });
     }
   }
   await search(page, "x".repeat(200));
-  await page.getByText("No session, and no recent request").waitFor();
+  await page.getByText("No session, recent request or host matches").waitFor();
   await fits("a long name");
 }
 
@@ -211,7 +241,7 @@ await withBrowser(async (browser) => {
   for (const story of [
     aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
     aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, theOverviewTellsHowFullTheSiteWas,
-    everyPageFitsOnAPhone, aPortalSignsInAndOut
+    theReportsTellWhoUsedTheSite, everyPageFitsOnAPhone, aPortalSignsInAndOut
   ]) {
     console.log(story.name);
     await story(page).catch(async (failure) => {

@@ -1,7 +1,8 @@
-// Alice opens an application at the portal of a new site: FirstDesktopIT.
+// Alice replaces her initial password, and opens an application at the portal of a new site: FirstDesktopIT.
 import { newPage, withBrowser } from "./browser.mjs";
+import { changePassword } from "./new-password-steps.mjs";
 
-const [address, password] = process.argv.slice(2);
+const [address, initialPassword, password] = process.argv.slice(2);
 
 // Runs in the page: whether a white terminal fills the session, down to its right edge.
 function showsMaximizedTerminal() {
@@ -19,8 +20,9 @@ await withBrowser(async (browser) => {
   page.setDefaultTimeout(180_000);
   await page.goto(address);
   await page.getByLabel("User name").fill("alice");
-  await page.getByLabel("Password").fill(password);
+  await page.getByLabel("Password", { exact: true }).fill(initialPassword);
   await page.getByRole("button", { name: "Sign in" }).click();
+  await changePassword(page, password, "You must choose a longer password");
   await page.getByRole("link", { name: "terminal", exact: true }).click();
   await page.waitForFunction(showsMaximizedTerminal, null, { polling: 250 });
 }, ["--no-proxy-server"]);

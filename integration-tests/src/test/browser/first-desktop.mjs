@@ -7,7 +7,7 @@ const [address, otherAddress, password] = process.argv.slice(2);
 async function openDesktop(page, portal) {
   await page.goto(portal);
   await page.getByLabel("User name").fill("alice");
-  await page.getByLabel("Password").fill(password);
+  await page.getByLabel("Password", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByRole("link", { name: "desktop", exact: true }).click();
   await page.locator("canvas").waitFor();
@@ -21,4 +21,7 @@ await withBrowser(async (browser) => {
   console.log("the desktop is shown");
   await page.getByText("If your workspace has another address").waitFor();
   await openDesktop(page, otherAddress);
+  // The README's screenshot. Nothing signals that the whole screen has been drawn.
+  await page.waitForTimeout(3_000);
+  await page.screenshot({ path: "target/pictures/desktop.png" });
 }, ["--no-proxy-server"]);

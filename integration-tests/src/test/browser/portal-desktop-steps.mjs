@@ -22,10 +22,10 @@ export function desktopSize(page) {
 }
 
 // Types a command into the terminal, and returns what it printed, by way of a file in the user's home.
-export async function run(page, user, command) {
+export async function run(page, user, command, terminal = [300, 260]) {
   const files = site.homes.map((home) => join(home, user, "1"));
   files.forEach((file) => rmSync(file, { force: true }));
-  await page.mouse.click(300, 260);
+  await page.mouse.click(...terminal);
   await type(page, `${command} > 1\n`);
   const read = () => files.filter(existsSync).map((file) => readFileSync(file, "utf8")).join("");
   return (await until("the terminal has written its answer", () => read().endsWith("\n") && read())).trim();

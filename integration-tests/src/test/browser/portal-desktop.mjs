@@ -5,10 +5,13 @@ import { join } from "node:path";
 import { withBrowser } from "./browser.mjs";
 import { movingAddress } from "./moving-address.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
-import { picture, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
+import { picture, signIn, site, step, until, usherAsync, visit } from "./portal-steps.mjs";
+import {
+  expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
+} from "./portal-workplace-steps.mjs";
 
 const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
-const sessionsOf = (user) => usher("session", "list", `--user=${user}`).sessions;
+const sessionsOf = async (user) => (await usherAsync("session", "list", `--user=${user}`)).sessions;
 const address = await movingAddress(site.gateways.map(({ port }) => port));
 const portal = `https://127.0.0.1:${address.port}/`;
 
@@ -39,6 +42,8 @@ async function work(page) {
     await until("the browser has the text", async () =>
       await page.evaluate(() => navigator.clipboard.readText()) === "desktop");
   });
+  await transferFiles(page);
+  await useSpecialKeys(page);
   await step("the desktop takes the size of the window", async () => {
     assert.equal(await desktopSize(page), "1280x760");
     await picture(page, "portal-desktop-1280");
@@ -63,20 +68,52 @@ async function work(page) {
   return shell;
 }
 
+// The page is not told of a block, so it keeps trying: only the gateway stops it.
+async function blockTransfers(page) {
+  const block = async (option) => {
+    await usherAsync("resource", "update", "desktop", option);
+    await page.goto(portal);
+    await open(page);
+  };
+  const readLocal = () => page.evaluate(() => navigator.clipboard.readText());
+  const writeLocal = (text) => page.evaluate((value) => navigator.clipboard.writeText(value), text);
+  const readRemote = () => run(page, "alice", "echo $(timeout 2 xclip -o -sel c)");
+  await step("a resource that blocks copying out of the desktop still takes text in", async () => {
+    await block("--block-transfer=clipboard-from-host");
+    await writeLocal("allowed in");
+    await until("the desktop has the text", async () => await readRemote() === "allowed in");
+    await type(page, "printf secret | xclip -sel c\n");
+    await until("the desktop has its own text", async () => await readRemote() === "secret");
+    assert.equal(await readLocal(), "allowed in");
+  });
+  await step("a resource that blocks pasting into the desktop still gives text out", async () => {
+    await block("--block-transfer=clipboard-to-host");
+    await type(page, "printf public | xclip -sel c\n");
+    await until("the browser has the text", async () => await readLocal() === "public");
+    await writeLocal("private");
+    assert.equal(await run(page, "alice", "echo $(for i in 1 2 3 4; do sleep .5; xclip -o -sel c; done)"), "public".repeat(4));
+    await expectNoUploads(page, "doesn’t allow uploads");
+  });
+  await step("she hears a tone, although transfers are blocked", async () => {
+    await hearATone(page);
+    await usherAsync("resource", "update", "desktop", "--no-block-transfers");
+  });
+}
+
 async function comeBack(page, shell) {
   await step("the network fails without a word; the page says so, and comes back", async () => {
     address.cut();
-    await page.getByText("The connection is interrupted").waitFor();
+    await page.getByText("Connection lost").waitFor();
     await picture(page, "portal-interrupted");
     address.mend();
     await assertSameDesktop(page, shell);
   });
   await step("gateway and primary are killed; the other gateway has her sign-in and her desktop", async () => {
-    const { primary } = usher("cluster", "status").brokers[0];
+    const { primary } = (await usherAsync("cluster", "status")).brokers[0];
     [site.gateways[0].pid, site.brokerPids[primary.replace("brokers/", "")]].forEach((pid) => process.kill(pid, "SIGKILL"));
-    await page.getByText("The connection is interrupted").waitFor();
+    await page.getByText("Connection lost").waitFor();
     await assertSameDesktop(page, shell);
-    assert.equal(sessionsOf("alice").length, 1);
+    assert.equal((await sessionsOf("alice")).length, 1);
   });
 }
 
@@ -92,15 +129,19 @@ async function end(first, shell) {
     await first.close();
   });
   await step("an administrator disconnects her; the page waits for her word", async () => {
-    usher("session", "disconnect", sessionsOf("alice")[0].name.replace("sessions/", ""));
+    await usherAsync("session", "disconnect", (await sessionsOf("alice"))[0].name.replace("sessions/", ""));
     await page.getByText("You were disconnected").waitFor();
-    await page.getByRole("button", { name: "Open here again" }).click();
+    await page.getByRole("button", { name: "Reconnect" }).click();
     await assertSameDesktop(page, shell);
   });
-  await step("she logs off, and gets no new desktop", async () => {
+  await step("she logs off on a host that is slow to report it, and gets no new desktop", async () => {
+    const late = (route) => route.fulfill({ json: { state: "disconnected", started: true } });
+    await page.route("**/api/launch-state", late);
     await type(page, "openbox --exit\n");
-    await page.getByText("You are logged off from the desktop.").waitFor();
-    assert.deepEqual(sessionsOf("alice"), []);
+    await page.getByText("You were disconnected").waitFor();
+    await page.unroute("**/api/launch-state", late);
+    await page.getByText("You have been logged off from the desktop.").waitFor();
+    assert.deepEqual(await sessionsOf("alice"), []);
   });
 }
 
@@ -121,17 +162,18 @@ async function otherWays(browser) {
     await tiles.getByRole("button", { name: "Sign out" }).click();
     await page.getByText("You are signed out.").waitFor();
   });
-  await step("carol signs in with the directory, and opens an application of her nested group", async () => {
+  await step("carol signs in through nginx with the directory, and opens an application of her nested group", async () => {
     // This host has no session helper, so the application is the alternate shell of a session of its own.
-    usher("host", "drain", "h1");
-    usher("host", "enable", "h2");
-    usher("pool", "update", "desktops", "--one-session-per-user=false");
-    usher("resource", "create", "shell", "--kind=application", "--pool=desktops", "--display-name=Terminal",
+    await usherAsync("host", "drain", "h1");
+    await usherAsync("host", "enable", "h2");
+    await usherAsync("pool", "update", "desktops", "--one-session-per-user=false");
+    await usherAsync("resource", "create", "shell", "--kind=application", "--pool=desktops", "--display-name=Terminal",
       "--command-line=/bin/sh /etc/xrdp/card.sh", "--rule=staff: allow; group=staff", "--default-rule=deny");
-    const page = await visit(browser, portal);
+    const page = await visit(browser, site.proxy, { hasTouch: true, deviceScaleFactor: 2 });
     await signIn(page, "carol", site.passwords.carol);
     await open(page, "Terminal");
     assert.equal(await run(page, "carol", "echo $(id -un) $(hostname) $(pgrep -cu carol openbox)"), "carol h2 0");
+    await workOnATablet(page, "carol");
   });
 }
 
@@ -140,13 +182,18 @@ try {
     const page = await visit(browser, portal, CLIPBOARD);
     try {
       const shell = await work(page);
+      await blockTransfers(page);
       await comeBack(page, shell);
       await end(page, shell);
+      await workInFirefox(portal);
+      await helpHerself(browser, portal);
       await otherWays(browser);
       assert.deepEqual(page.faults, []);
     } catch (error) {
       console.log(page.faults);
       const pages = browser.contexts().flatMap((context) => context.pages());
+      console.log(await Promise.all(pages.map((each) => each.locator("body").innerText())));
+      console.log(JSON.stringify(await usherAsync("session", "list")));
       await Promise.all(pages.map((each, number) => picture(each, `failure-${number}`)));
       throw error;
     }

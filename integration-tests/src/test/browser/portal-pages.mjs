@@ -1,5 +1,7 @@
 // The pages of the portal, without a desktop: PortalPagesIT.
 import assert from "node:assert/strict";
+import { secondFactor } from "./portal-factor-steps.mjs";
+import { realServers } from "./portal-server-steps.mjs";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -26,6 +28,9 @@ resources:
   payroll: {display-name: Payroll, pools: [desks], command-line: payroll, icon: database, folder: finance,
     state: maintenance, maintenance-message: Back on Monday}
   secret: {display-name: Secret, pools: [desks], default-rule: deny}
+  vault: {display-name: Vault, pools: [desks], rules: ['outside: deny; group=contractors']}
+  intranet: {display-name: Intranet, pools: [desks], rules: ['inside: allow; client-address=127.0.0.2'],
+    default-rule: deny}
 roles: {operator: ['group:helpdesk']}
 `;
 
@@ -50,7 +55,7 @@ const tileNames = (page) => page.locator(".tile .name").allTextContents();
 async function tiles(page) {
   await step("a wrong password is told, and the right one shows what her groups may use", async () => {
     await signIn(page, "carol", "wrong");
-    await page.getByRole("alert").getByText("The user name or the password is wrong.").waitFor();
+    await page.getByRole("alert").getByText("Incorrect user name or password.").waitFor();
     await inThreeWidths(page, "portal-sign-in");
     await signIn(page, "CORP\\carol", site.password);
     await page.getByRole("link", { name: "Ledger" }).waitFor();
@@ -125,7 +130,7 @@ async function staff(browser, carol) {
     assert.equal(await carol.getByRole("link", { name: "Console" }).count(), 0);
     assert.equal((await consoleCall(carol, "PoolService/ListPools")).code, "permission_denied");
     const bob = await visit(browser, `${portal}console/`, { locale: "de-DE" });
-    await bob.getByRole("link", { name: "Mit Ihrer Organisation anmelden" }).click();
+    await bob.getByRole("link", { name: "Mit Organisationskonto anmelden" }).click();
     await bob.locator("#username").fill("bob");
     await bob.locator("#password").fill(site.password);
     await bob.locator("#sign-in").click();
@@ -138,6 +143,13 @@ async function staff(browser, carol) {
     const page = await visit(browser, usher("console", `--url=${portal}`).link);
     await page.waitForURL(`${portal}console/`);
     assert.ok((await consoleCall(page, "RoleService/GetCaller")).caller.roles.includes("ROLE_ADMIN"));
+
+    await page.getByRole("searchbox", { name: "User, host" }).fill("aro");
+    await page.keyboard.press("Enter");
+    await page.getByRole("link", { name: "carol" }).click();
+    await page.getByRole("table", { name: "Current sign-ins" }).getByText("directory").first().waitFor();
+    await page.getByRole("table", { name: "Attempts" }).getByText("sign-in", { exact: true }).first().waitFor();
+    await inThreeWidths(page, "console-person");
   });
 }
 
@@ -149,5 +161,7 @@ await withBrowser(async (browser) => {
   await seats(page);
   await step("another page can neither frame the portal nor sign her out", () => forgery(page));
   await staff(browser, page);
+  await realServers(browser);
+  await secondFactor(browser, page);
   assert.deepEqual(page.faults, []);
 });

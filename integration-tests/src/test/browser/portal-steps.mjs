@@ -1,16 +1,23 @@
 // What the stories of the portal share.
-import { execFileSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
 import { newPage } from "./browser.mjs";
 
 // What the Java side of the test has set up.
 export const site = JSON.parse(readFileSync(process.argv[2], "utf8"));
 
+const withOptions = (words) => [...words, `--server=${site.brokers}`, "--timeout=60s", "--output=json"];
+
 export function usher(...words) {
-  const options = [`--server=${site.brokers}`, "--timeout=60s", "--output=json"];
-  return JSON.parse(execFileSync(site.usher, [...words, ...options], { encoding: "utf8" }) || "{}");
+  return JSON.parse(execFileSync(site.usher, withOptions(words), { encoding: "utf8" }) || "{}");
+}
+
+// For a script that relays a desktop itself: while it is blocked, the page takes the network for lost.
+export async function usherAsync(...words) {
+  return JSON.parse((await promisify(execFile)(site.usher, withOptions(words))).stdout || "{}");
 }
 
 // Resolves with the first result that is true.

@@ -10,7 +10,7 @@ const site = new Site(address);
 
 async function theChoiceFillsTheForm(page, dialog) {
   await page.getByRole("button", { name: "Publish" }).click();
-  await page.getByLabel("Kind").selectOption("An application");
+  await page.getByLabel("Kind").selectOption("Application");
   await dialog.getByText("<img src=x> Notes").waitFor();
   assert.equal(await dialog.locator("img[src=x]").count(), 0, "names are only text");
   await dialog.getByRole("radio", { name: "Mousepad", exact: true }).check();
@@ -43,11 +43,11 @@ async function aMistypedCommandGetsAWarning(page, dialog) {
 
 async function aDesktopKeepsNothingOfAChoice(page, dialog) {
   await page.getByRole("button", { name: "Publish" }).click();
-  await page.getByLabel("Id", { exact: true }).fill("mine");
-  await page.getByLabel("Kind").selectOption("An application");
+  await page.getByLabel("ID", { exact: true }).fill("mine");
+  await page.getByLabel("Kind").selectOption("Application");
   await dialog.getByRole("radio", { name: "Mousepad", exact: true }).check();
-  await page.getByLabel("Kind").selectOption("A desktop");
-  await dialog.getByText("The dry run passed").waitFor();
+  await page.getByLabel("Kind").selectOption("Desktop");
+  await dialog.getByText("Dry run passed").waitFor();
   assert.equal(await dialog.locator("code").textContent(), "usher resource create mine --kind=desktop --pool=office");
 }
 

@@ -23,14 +23,14 @@ async function offered(page, role) {
   await page.getByText(`olga · ${role}`).waitFor();
   return [
     ...await page.getByRole("main").getByRole("button").allTextContents(),
-    ...await page.getByRole("link", { name: "Changes" }).allTextContents()
+    ...await page.getByRole("link", { name: "Audit log" }).allTextContents()
   ];
 }
 
 await withBrowser(async (browser) => {
   const alice = await enter(browser, files[0], files[1]);
   await alice.getByRole("button", { name: "Add a host" }).click();
-  await alice.getByRole("button", { name: "Create the token" }).click();
+  await alice.getByRole("button", { name: "Create token" }).click();
   console.log(await alice.locator("code", { hasText: "host join" }).textContent());
   await call(alice, "PoolService/CreatePool", { poolId: "lab", pool: {} });
   await call(alice, "HostService/AddHost",
@@ -39,9 +39,19 @@ await withBrowser(async (browser) => {
   const olga = await enter(browser, files[2], files[3]);
   await olga.getByRole("heading", { name: "Sign in" }).waitFor();
   await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
-  assert.deepEqual(await offered(olga, "auditor"), ["Changes"]);
-  await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_OPERATOR" });
-  await call(alice, "RoleService/RevokeRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
-  assert.deepEqual(await offered(olga, "operator"), ["Drain", "Open"]);
+  assert.deepEqual(await offered(olga, "auditor"), ["Audit log"]);
+  await alice.goto(`${address}#view=roles`);
+  await alice.reload();
+  await alice.getByRole("button", { name: "Grant a role" }).click();
+  await alice.getByLabel("Identity").fill("cn:olga");
+  await alice.getByRole("button", { name: "Grant", exact: true }).click();
+  await alice.getByRole("button", { name: /^Revoke auditor from .cn:olga/ }).click();
+  await alice.getByRole("button", { name: "Revoke", exact: true }).click();
+  await alice.getByRole("dialog").waitFor({ state: "hidden" });
+  assert.deepEqual(await offered(olga, "operator"), ["Drain", "Enable"]);
+  await olga.getByRole("link", { name: "Reports" }).click();
+  await olga.getByText("Nothing was recorded in this period.").waitFor();
+  assert.deepEqual(await olga.getByLabel("Report").getByRole("option").allTextContents(),
+    ["Totals by day", "Totals by resource", "Totals by host"]);
   assert.deepEqual([...alice.faults, ...olga.faults], []);
 });

@@ -1,10 +1,10 @@
-# Alerts for Prometheus, each with what to do: list this file below rule_files. Prometheus has to scrape /metrics of the
-# brokers. The metric usher_broker names the site and the broker of a figure. Figures of pools come from the primary,
-# since those of a broker that is cut off are outdated.
+# Prometheus alerting rules for Usher. List this file under rule_files, and scrape /metrics of every broker. The
+# usher_broker metric supplies the site and broker labels. Pool metrics are taken from the primary only, because a
+# partitioned broker reports stale values.
 groups:
   - name: usher
     rules:
-      # Sites of the last day: one whose brokers are all silent counts, too.
+      # Covers every site seen in the last day, so that it also fires when all brokers of a site are down.
       - alert: UsherNoPrimary
         expr: |
           max by (site) (last_over_time(usher_broker[1d]))
@@ -14,11 +14,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Site {{ $labels.site }} has no primary: users get no sessions"
+          summary: "Site {{ $labels.site }} has no primary: users cannot start sessions"
           description: >-
-            No broker that Prometheus reaches knows a primary, which needs more than half of the brokers. Running
-            sessions continue. 'usher cluster status' shows which brokers do not answer: start them again; their logs
-            say why they ended. If more than half are lost for good, 'usher site recover' continues with the rest.
+            None of the brokers that Prometheus reaches knows of a primary; electing one needs a majority of the
+            brokers. Running sessions continue. 'usher cluster status' shows which brokers are down: restart them, and
+            check their logs for the cause. If a majority is permanently lost, use 'usher site recover'.
 
       - alert: UsherBrokerSilent
         expr: |
@@ -29,11 +29,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Broker {{ $labels.peer }} of site {{ $labels.site }} is silent"
+          summary: "Broker {{ $labels.peer }} of site {{ $labels.site }} is not responding"
           description: >-
-            The primary has not heard from it for {{ $value | humanizeDuration }}. The site works, and survives fewer
-            failures. 'usher cluster status' shows the state of the others. Start the broker again; if its disk or
-            machine is lost, 'usher broker replace' puts another one in its place.
+            The primary has not heard from it for {{ $value | humanizeDuration }}. The site still works, but tolerates
+            fewer failures. 'usher cluster status' shows the state of the others. Restart the broker; if its disk or
+            machine is lost, replace it with 'usher broker replace'.
 
       - alert: UsherHostsLost
         expr: |
@@ -47,9 +47,9 @@ groups:
         annotations:
           summary: "Hosts of pool {{ $labels.pool }} of site {{ $labels.site }} are lost: {{ $value }}"
           description: >-
-            Their agents are silent, so they get no new sessions. 'usher host list' shows which hosts are lost. Check
-            that the machine runs, reaches the brokers, and has a running agent. 'usher host remove' removes one that
-            will not come back.
+            Their agents are not responding, so they get no new sessions. 'usher host list' shows which hosts are lost.
+            Check that the machine is up, can reach the brokers, and runs its agent. If a host will not come back,
+            remove it with 'usher host remove'.
 
       - alert: UsherPoolNearlyFull
         expr: |
@@ -72,7 +72,7 @@ groups:
             and seats, 'usher host list' which hosts are drained, disabled or lost. Open them with 'usher host enable',
             add hosts, or raise the limit with 'usher pool update'.
 
-      # A broker does not start with less than storage.minimum-free, 256 MiB by default, and ends at a quarter of it.
+      # A broker does not start with less than storage.minimum-free, 256 MiB by default, and stops at a quarter of it.
       - alert: UsherDiskFillingUp
         expr: |
           (
@@ -87,8 +87,8 @@ groups:
         annotations:
           summary: "The disk of broker {{ $labels.broker }} of site {{ $labels.site }} is filling up"
           description: >-
-            {{ $value | humanize1024 }}B are free. A broker ends before its disk is full, and can start when there is
-            space again. 'usher cluster status -o yaml' shows the size of the log and snapshots of each broker: free
+            {{ $value | humanize1024 }}B are free. A broker stops before its disk is full, and can be restarted once
+            there is space. 'usher cluster status -o yaml' shows the size of each broker's log and snapshots. Free some
             space, or mount a larger disk at storage.directory.
 
       # The warnings of 'usher cluster status'. Clocks are compared with the median of the site, each at the time of its
@@ -115,7 +115,7 @@ groups:
             'usher cluster status' shows them, and what to do. A site with a single broker always warns that it is not
             highly available.
 
-      # Malformed and forbidden calls are no fault of the brokers.
+      # Malformed and forbidden calls are not the fault of the brokers.
       - alert: UsherCallsFail
         expr: |
           sum by (site) (
@@ -129,13 +129,13 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Brokers of site {{ $labels.site }} fail to answer calls"
+          summary: "Brokers of site {{ $labels.site }} are failing API calls"
           description: >-
-            {{ $value | humanizePercentage }} of the calls to the API fail because of the brokers. The label outcome of
-            usher_api_call_duration_seconds_count says which, the logs of the brokers say why, and 'usher cluster
-            status' shows whether all of them keep up.
+            {{ $value | humanizePercentage }} of API calls fail with server errors. The outcome label of
+            usher_api_call_duration_seconds_count shows which errors, the broker logs show why, and 'usher cluster
+            status' shows whether a broker is lagging.
 
-      # Scanners of open ports are refused for other reasons.
+      # Port scanners are refused for other reasons.
       - alert: UsherGatewayRefuses
         expr: |
           sum by (job, instance, reason) (
@@ -147,7 +147,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Gateway {{ $labels.instance }} refuses clients: {{ $labels.reason }}"
+          summary: "Gateway {{ $labels.instance }} is refusing clients: {{ $labels.reason }}"
           description: >-
-            {{ $value | humanize }} within ten minutes. The log of the gateway names them. 'usher cluster status' shows
-            whether the brokers serve, 'usher host list' whether the hosts are up.
+            {{ $value | humanize }} clients were refused in the last ten minutes. The gateway log lists them. 'usher
+            cluster status' shows whether the brokers are available, and 'usher host list' whether the hosts are up.

@@ -6,19 +6,21 @@ Summary: Connection broker for remote desktops and published applications
 License: Apache-2.0
 # Only the default Java of a release provides java-headless, and that may be an older one.
 Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
-Requires: bash, coreutils, grep, sed
+Requires: bash, coreutils, findutils, grep, sed, python3, util-linux
 Requires(pre): shadow-utils
-Recommends: bash-completion, openssl
-Suggests: xrdp, iproute, xprop, python3, openbox, tint2, wmctrl, zenity, librsvg2-tools
+Recommends: bash-completion
+Suggests: xrdp, iproute, xprop, openbox, tint2, wmctrl, zenity, librsvg2-tools
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no
 
 %description
-Usher tells a user's client which host to go to, brings the user back to the
-session they left, and is replicated, so that it goes on when a broker dies.
+Usher balances users across session hosts and reconnects them to their
+existing sessions. Its brokers are replicated, so a site survives the failure
+of a broker.
 
-This package holds the broker, the agent for session hosts and the command
-line. Nothing starts before it is configured in /etc/usher.
+This package contains the broker, the agent for session hosts, the gateway
+with its web portal, and the command line. No service starts until it is
+configured: run 'usher --help' to get started.
 
 # Everything is ready: nothing is to be stripped, packed again or compiled.
 %global __os_install_post %{nil}
@@ -30,14 +32,18 @@ cp -a %{tree}/. %{buildroot}
 %pre
 getent passwd usher >/dev/null ||
   useradd --system --user-group --home-dir /var/lib/usher --no-create-home --shell /sbin/nologin usher
+getent passwd usher-gateway >/dev/null ||
+  useradd --system --user-group --home-dir /var/lib/usher-gateway --no-create-home --shell /sbin/nologin usher-gateway
 # Before an upgrade: a process must not load classes of another version than its own.
 if [ "$1" -gt 1 ] && [ -d /run/systemd/system ]; then
   systemctl stop usher-broker.service usher-agent.service usher-gateway.service
 fi
 # Java tells the jars of an archive by size and time alone, and releases may have both in common.
+# An earlier release generated lib/commands, and its own scripts leave that behind in an upgrade.
 rm -rf /usr/lib/usher/lib/usher.jsa /usr/lib/usher/lib/commands
 
 %post
+/usr/lib/usher/lib/gateway-user-hook
 if [ ! -e /var/lib/usher ]; then
   install --directory --owner=usher --group=usher --mode=0750 /var/lib/usher
 fi
@@ -65,7 +71,7 @@ if [ "$1" -eq 0 ]; then
   if [ -d /run/systemd/system ]; then
     systemctl disable --now usher-broker.service usher-agent.service usher-gateway.service
   fi
-  rm -rf /usr/lib/usher/lib/usher.jsa /usr/lib/usher/lib/commands
+  rm -f /usr/lib/usher/lib/usher.jsa
   # The rule that 'usher host join' added names a program of this package.
   if [ -f /etc/pam.d/xrdp-sesman ]; then
     sed -i --follow-symlinks '\|^auth .* /usr/lib/usher/lib/check-one-time-password$|d' /etc/pam.d/xrdp-sesman

@@ -1,13 +1,15 @@
 package io.usher.core;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.Reply;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.decide.ActionSettlement;
 import io.usher.core.decide.Deciders;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.AuditWriter;
@@ -19,6 +21,7 @@ import io.usher.core.state.answer.RememberedAnswer;
 import io.usher.core.state.digest.StateDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The state machine: the same commands in the same order give the same state and the same replies, on every broker. Not
@@ -26,7 +29,7 @@ import java.util.Optional;
  */
 public final class Broker {
 
-    private final Ledger ledger;
+    private Ledger ledger;
     private final StateDigest digest = new StateDigest();
 
     private Broker(Ledger ledger) {
@@ -50,7 +53,12 @@ public final class Broker {
      * @throws Fault when an invariant is broken; the state must not be used any more
      */
     public Outcome apply(CommandContext proposed, Command command) {
-        CommandContext context = proposed.notBefore(view().now());
+        return apply(proposed, command, Witness.NONE);
+    }
+
+    /** The same, and shows a witness the outcome before it is written. */
+    public Outcome apply(CommandContext proposed, Command command, Witness witness) {
+        CommandContext context = inLogTime(proposed);
         // The fingerprint costs a hash, so it is computed only where it will be kept or compared.
         long payload = context.request().isPresent() ? digest.fingerprint(command, view().featureLevel()) : 0;
         Optional<RememberedAnswer> known = ledger.answerOf(context);
@@ -67,13 +75,31 @@ public final class Broker {
                         .map(List::of)
                         .orElse(List.of())
                 : ruling.audit();
+        if (command instanceof SetLogTime set && ruling.reply() instanceof Answer) {
+            LogTimeStep step = new LogTimeStep(context.now(), set.time(), context.position());
+            ledger = Ledger.restore(step.applyTo(ledger.image()));
+            context = context.at(set.time());
+        }
+        Outcome outcome = new Outcome(context.position(), context.now(), ruling.reply(), ruling.events());
+        witness.decided(view(), context, command, outcome);
         ledger.write(context, ruling.events());
         audit.forEach(ledger::record);
         ledger.remember(context, payload, ruling.reply());
-        return new Outcome(context.position(), context.now(), ruling.reply(), ruling.events());
+        return outcome;
     }
 
-    /** The view for queries. Always shows the current state; see {@link BrokerView} for what may be kept. */
+    /** The commands of an entry share its stamp, which is outdated once one of them has set log time. */
+    private CommandContext inLogTime(CommandContext proposed) {
+        long index = proposed.position().index();
+        Predicate<AuditEntry> isOfEntry = entry -> entry.position().index() == index;
+        boolean wasSet = view().security().latestAudit().filter(isOfEntry).isPresent()
+                && view().security().audit().stream()
+                        .filter(isOfEntry)
+                        .anyMatch(entry -> entry.command().equals(SetLogTime.class.getSimpleName()));
+        return wasSet ? proposed.at(view().now()) : proposed.notBefore(view().now());
+    }
+
+    /** The view for queries, valid until the next command; see {@link BrokerView} for what may be kept. */
     public BrokerView view() {
         return ledger.view();
     }
@@ -84,7 +110,7 @@ public final class Broker {
     }
 
     static Reply answerAgain(RememberedAnswer known, long payload, Command command, StateDigest digest) {
-        // The request may have been answered before the site was raised.
+        // The request may have been answered before the feature level was raised.
         return known.payload() == payload || known.payload() == digest.fingerprint(command, FeatureLevel.FIRST)
                 ? known.reply()
                 : Refusal.of(RefusalReason.REQUEST_ID_REUSED, "request_id", known.request());

@@ -7,7 +7,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.decide.ActionSettlement;
 import io.usher.core.decide.Deciders;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
 import io.usher.core.model.LogPosition;

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The result of a command.
  *
- * @param position where the command stands
+ * @param position position of the command in the log
  * @param time log time of the command
  * @param reply for the caller
  * @param events facts in the order in which they were written; none for a repeated request

@@ -9,7 +9,7 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.Reply;
 import io.usher.core.decide.Deciders;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.CursorMoved;
 import io.usher.core.event.Event.DecisionRecorded;
@@ -39,9 +39,9 @@ import java.util.stream.Stream;
 
 /**
  * Replays a part of the log, and compares its decisions with those under other settings of pools. The log is executed
- * as it was; a second state receives the same events, but its pools have the supposed settings. Each assignment is
+ * as it was; a second state receives the same events, but its pools have the hypothetical settings. Each assignment is
  * decided on both. So every decision is judged on the real history: the arrivals of users and the reports of hosts do
- * not change with the supposed settings. Not thread-safe.
+ * not change with the hypothetical settings. Not thread-safe.
  */
 public final class PolicyReplay {
 
@@ -65,7 +65,7 @@ public final class PolicyReplay {
      */
     public record Result(Optional<HostId> host, Optional<RefusalReason> refusal, String decision) {}
 
-    /** One assignment under the real and under the supposed settings. */
+    /** One assignment under the real and under the hypothetical settings. */
     public record Comparison(
             LogPosition position, UserName user, ResourceId resource, Result recorded, Result supposed) {
 
@@ -78,7 +78,7 @@ public final class PolicyReplay {
      * Begins a replay.
      *
      * @param start the state before the replayed part
-     * @param policy supposed settings of pools; the others are as they were
+     * @param policy hypothetical settings of pools; the others are as they were
      */
     public static PolicyReplay from(StateImage start, Map<PoolId, PoolSettings> policy) {
         return new PolicyReplay(start, new TreeMap<>(policy));
@@ -89,7 +89,7 @@ public final class PolicyReplay {
         return recorded.view().pool(pool).isPresent();
     }
 
-    /** Applies the supposed settings. To be called once, where the comparison begins. */
+    /** Applies the hypothetical settings. To be called once, where the comparison begins. */
     public void suppose() {
         recorded.view().pools().forEach(pool -> {
             if (policy.containsKey(pool.id())) {
@@ -145,7 +145,7 @@ public final class PolicyReplay {
         }
     }
 
-    /** Only of changes that are made together there are several entries; for others the trail need not be searched. */
+    /** Only a batch of changes has several audit entries, so other commands need no search of the trail. */
     private List<AuditEntry> newAudit(CommandContext context, Command command) {
         SecurityView security = recorded.view().security();
         Stream<AuditEntry> latest =

@@ -60,8 +60,8 @@ import org.junit.jupiter.api.Test;
 @Tag("any-jdk")
 class CompletenessTest {
 
-    private static final Told STORIES = new Told();
-    private static final Told HISTORIES = new Told();
+    private static final Seen STORIES = new Seen();
+    private static final Seen HISTORIES = new Seen();
 
     @BeforeAll
     static void hearEverything() {
@@ -79,7 +79,7 @@ class CompletenessTest {
     }
 
     /** What was heard of the outcomes of many steps. */
-    private static final class Told {
+    private static final class Seen {
 
         private final SortedSet<String> decided = new TreeSet<>();
         private final SortedMap<String, SortedSet<RefusalReason>> refused = new TreeMap<>();
@@ -122,7 +122,7 @@ class CompletenessTest {
     @Test
     void nothingIsRefusedForAReasonThatTheTableDoesNotName() {
         Stream.of(STORIES, HISTORIES)
-                .forEach(told -> told.refused.forEach(
+                .forEach(seen -> seen.refused.forEach(
                         (command, reasons) -> assertThat(RefusalTable.read().reasonsOf(command))
                                 .as("reasons of %s in the table", command)
                                 .containsAll(reasons)));
@@ -135,7 +135,7 @@ class CompletenessTest {
 
     @Test
     void everyEventAndEveryAnswerIsToldInATranscript() {
-        assertThat(STORIES.contents.records()).contains(Event.class.getPermittedSubclasses());
+        assertThat(STORIES.contents.records()).containsAll(recordsOf(Event.class));
         assertThat(STORIES.contents.records()).contains(Answer.class.getPermittedSubclasses());
     }
 
@@ -179,7 +179,7 @@ class CompletenessTest {
     @Test
     void randomHistoriesComeToEveryCommandAndEveryChange() {
         assertThat(HISTORIES.decided).containsExactlyInAnyOrderElementsOf(commands());
-        assertThat(HISTORIES.contents.records()).contains(Event.class.getPermittedSubclasses());
+        assertThat(HISTORIES.contents.records()).containsAll(recordsOf(Event.class));
         Stream.of(
                         SessionChange.class,
                         HostChange.class,
@@ -190,8 +190,16 @@ class CompletenessTest {
                 .forEach(words -> assertContains(HISTORIES, words));
     }
 
-    private static void assertContains(Told told, Class<? extends Enum<?>> words) {
-        assertThat(told.contents.constants()).contains(words.getEnumConstants());
+    private static void assertContains(Seen seen, Class<? extends Enum<?>> words) {
+        assertThat(seen.contents.constants()).contains(words.getEnumConstants());
+    }
+
+    private static List<Class<?>> recordsOf(Class<?> type) {
+        return type.isRecord()
+                ? List.of(type)
+                : Arrays.stream(type.getPermittedSubclasses())
+                        .flatMap(kind -> recordsOf(kind).stream())
+                        .toList();
     }
 
     private static Set<String> commands() {

@@ -31,6 +31,7 @@ class CoreArchitectureTest {
     private static final String FORECAST = "io.usher.core.forecast..";
     private static final String EVENT = "io.usher.core.event..";
     private static final String MODEL = "io.usher.core.model..";
+    private static final String MODEL_SUBJECTS = "io.usher.core.model.*";
     private static final String PLACEMENT = "io.usher.core.placement..";
     private static final String STATE = "io.usher.core.state..";
 
@@ -142,6 +143,15 @@ class CoreArchitectureTest {
             .because("deciders read through the view, and the event applier alone writes");
 
     @ArchTest
+    static final ArchRule onlyQueriesReachBehindTheView = noClasses()
+            .that()
+            .resideOutsideOfPackage(STATE)
+            .should()
+            .accessTargetWhere(
+                    describe("is stored()", access -> access.getName().equals("stored")))
+            .because("a decider that reads the stored tables misses the changes of a draft");
+
+    @ArchTest
     static final ArchRule speaksInValues = classes()
             .that()
             .resideInAnyPackage(MODEL, COMMAND, EVENT)
@@ -212,6 +222,15 @@ class CoreArchitectureTest {
             .should()
             .beFreeOfCycles()
             .because("a package that can be read alone can be changed alone");
+
+    @ArchTest
+    static final ArchRule hasNoCyclesAtAnyDepth = slices().matching("io.usher.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(resideInAPackage(MODEL_SUBJECTS), resideInAPackage(MODEL_SUBJECTS))
+            .because("a package that can be read alone can be changed alone; the packages below model are exempt,"
+                    + " since they sort one vocabulary by subject: a pool sets the policy of its hosts, a host names"
+                    + " its pool");
 
     @ArchTest
     static final ArchRule isClosed = classes()

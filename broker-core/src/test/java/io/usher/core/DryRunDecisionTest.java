@@ -42,12 +42,10 @@ class DryRunDecisionTest {
             for (int i = 0; i < 400; i++) {
                 Step step = generator.next(asked.view());
                 CommandContext context = new CommandContext(step.position(), step.proposed(), step.request());
-                Reply rehearsed = DryRun.of(asked.view(), context, step.command());
-                assertThat(rehearsed)
-                        .as("%s", step)
-                        .isEqualTo(step.applyTo(asked).reply());
+                Reply dryRun = DryRun.of(asked.view(), context, step.command());
+                assertThat(dryRun).as("%s", step).isEqualTo(step.applyTo(asked).reply());
                 step.applyTo(neverAsked);
-                if (rehearsed instanceof Refusal refusal) {
+                if (dryRun instanceof Refusal refusal) {
                     refused.add(refusal.reason());
                 }
             }
@@ -62,9 +60,9 @@ class DryRunDecisionTest {
         UpdatePool update = new UpdatePool(POOL, Optional.empty(), "second", PoolSettings.DEFAULTS);
         LogPosition untaken = broker.view().applied().untaken();
 
-        Reply rehearsed = DryRun.of(broker.view(), new CommandContext(untaken, LogTime.ZERO, request()), update);
+        Reply dryRun = DryRun.of(broker.view(), new CommandContext(untaken, LogTime.ZERO, request()), update);
 
-        assertThat(((PoolAnswer) rehearsed).pool().changed()).isEqualTo(untaken);
+        assertThat(((PoolAnswer) dryRun).pool().changed()).isEqualTo(untaken);
         assertThat(untaken).isGreaterThan(broker.view().applied()).isLessThan(new LogPosition(2, 0));
         tell(2, update);
         assertThat(tell(3, new UpdatePool(POOL, Optional.of(untaken), "third", PoolSettings.DEFAULTS)))

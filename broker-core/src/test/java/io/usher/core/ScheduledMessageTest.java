@@ -39,9 +39,9 @@ class ScheduledMessageTest {
         stage.tell(step);
         assertThat(schedule().isUnderWay()).isFalse();
 
-        List<Action> told = List.copyOf(stage.image().actions());
-        assertThat(told).hasSize(HOSTS * USERS_OF_EACH);
-        assertThat(told).extracting(action -> action.session().orElseThrow()).doesNotHaveDuplicates();
+        List<Action> ordered = List.copyOf(stage.image().actions());
+        assertThat(ordered).hasSize(HOSTS * USERS_OF_EACH);
+        assertThat(ordered).extracting(action -> action.session().orElseThrow()).doesNotHaveDuplicates();
     }
 
     private Schedule schedule() {

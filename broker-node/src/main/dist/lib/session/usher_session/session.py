@@ -46,6 +46,7 @@ class Session:
         # What waits for the window manager.
         self._deferred: list[Callback] = []
         self._has_started = False
+        self._was_busy_before_desktop = False
         self._last_request_at = time.monotonic()
         self._end_at: Optional[float] = None
         self._recheck_at: Optional[float] = None
@@ -118,6 +119,7 @@ class Session:
 
     def _start_desktop(self) -> None:
         self._has_started = True
+        self._was_busy_before_desktop = self._applications.is_busy()
         # The next window manager stacks the windows in an order of its own.
         in_front = active_window() if self._workspace.is_ready() else None
         self._workspace.start_desktop(self._desktop_exited)
@@ -125,7 +127,9 @@ class Session:
             self._deferred.insert(0, partial(activate, in_front))
 
     def _desktop_exited(self, exit_code: int, error: str, was_ready: bool) -> None:
-        if was_ready or (exit_code == 0 and not self._applications.is_busy()):
+        # The desktop's own windows do not count: the user may log off before the window manager has been noticed.
+        has_applications = self._was_busy_before_desktop or self._applications.in_phase(Phase.STARTING)
+        if was_ready or (exit_code == 0 and not has_applications):
             _end(f"the desktop exited with code {exit_code}")
         # A desktop that cannot start must not cost the user the open applications.
         logging.warning("the desktop did not start (exit code %d): %s", exit_code, error)

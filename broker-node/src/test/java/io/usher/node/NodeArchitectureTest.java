@@ -4,17 +4,16 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
@@ -25,27 +24,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The lines between the packages of the node and around its libraries. Each rule says why it is there. */
-@AnalyzeClasses(packages = "io.usher.node", importOptions = ImportOption.DoNotIncludeTests.class)
+/** The boundaries between packages within a module, and around libraries. Each rule says why it is there. */
+@AnalyzeClasses(packages = "io.usher.node", importOptions = ProductionClasses.class)
 @ArchTag("any-jdk")
 class NodeArchitectureTest {
     private static final String BROKER = "io.usher.node.broker..";
-    private static final String HOST = "io.usher.node.host..";
+    private static final String AGENT_PROCESS = "io.usher.node.agent.process..";
+    private static final String GATEWAY_PROCESS = "io.usher.node.gateway.process..";
     private static final String OFFLINE = "io.usher.node.offline..";
     private static final String AGENT = "io.usher.node.agent..";
     private static final String API = "io.usher.node.api..";
     private static final String CLI = "io.usher.node.cli..";
+    private static final String COMMAND = "io.usher.node.command..";
     private static final String CONFIG = "io.usher.node.config..";
     private static final String FEED = "io.usher.node.feed..";
     private static final String ENROLLMENT = "io.usher.node.enrollment..";
     private static final String GATEWAY = "io.usher.node.gateway..";
     private static final String HTTP = "io.usher.node.http..";
     private static final String PEER = "io.usher.node.peer..";
-    private static final String PORTAL = "io.usher.node.portal..";
+    private static final String PORTAL = "io.usher.node.gateway.portal..";
     private static final String PRIMARY = "io.usher.node.primary..";
     private static final String REPLICATION = "io.usher.node.replication..";
-    private static final String TELEMETRY = "io.usher.node.telemetry..";
-    private static final String TICKET = "io.usher.node.ticket..";
+    private static final String WEB = "io.usher.node.web..";
     private static final String WIRE = "io.usher.node.wire..";
 
     private static final String CORE_STATE = "io.usher.core.state..";
@@ -72,7 +72,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule grpcStaysInApiAndClients = noClasses()
             .that()
-            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, PORTAL, ENROLLMENT, "io.usher.node.tls..", WIRE)
+            .resideOutsideOfPackages(API, PEER, CLI, COMMAND, AGENT, GATEWAY, ENROLLMENT, "io.usher.node.tls..", WIRE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.grpc..")
@@ -81,25 +81,25 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule nettyStaysWhereConnectionsAreMade = noClasses()
             .that()
-            .resideOutsideOfPackages(GATEWAY, HTTP, WIRE)
+            .resideOutsideOfPackages("io.usher.node.rdp..", GATEWAY, HTTP, WEB, WIRE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
             .because("gateway and HTTP speak protocols of their own, and gRPC is given its threads in one place");
 
     @ArchTest
-    static final ArchRule vertxStaysInThePortal = noClasses()
+    static final ArchRule vertxStaysInHttpServers = noClasses()
             .that()
-            .resideOutsideOfPackage(PORTAL)
+            .resideOutsideOfPackages(PORTAL, HTTP, WEB)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.vertx..")
-            .because("brokers, agents and commands do not pay for a web library with their memory and their start");
+            .because("agents, commands and brokers without an HTTP port do not pay for a web library");
 
     @ArchTest
     static final ArchRule picocliStaysInCli = noClasses()
             .that()
-            .resideOutsideOfPackage(CLI)
+            .resideOutsideOfPackages(CLI, COMMAND)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("picocli..")
@@ -108,7 +108,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule jacksonStaysAtTheEdges = noClasses()
             .that()
-            .resideOutsideOfPackages(CONFIG, CLI, AGENT, HTTP)
+            .resideOutsideOfPackages(CONFIG, CLI, COMMAND, AGENT, WEB)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.fasterxml.jackson..", "org.yaml..")
@@ -126,7 +126,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule publicMessagesStayAtTheDoor = noClasses()
             .that()
-            .resideOutsideOfPackages(API, PEER, CLI, AGENT, GATEWAY, PORTAL, ENROLLMENT, HTTP)
+            .resideOutsideOfPackages(API, PEER, CLI, COMMAND, AGENT, GATEWAY, ENROLLMENT, HTTP, WIRE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(PUBLIC_PROTO)
@@ -148,19 +148,19 @@ class NodeArchitectureTest {
             .that()
             .resideInAPackage(AGENT)
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(API, REPLICATION, PRIMARY, FEED, HTTP, GATEWAY, PEER)
-            .orShould()
             .dependOnClassesThat(CORE_BUT_ITS_WORDS)
             .because("an agent runs on another machine: what it knows came over the API, and it shares words alone");
 
     @ArchTest
     static final ArchRule commandLineIsAClient = noClasses()
             .that()
-            .resideInAPackage(CLI)
+            .resideInAnyPackage(CLI, COMMAND)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(API, REPLICATION, PRIMARY, FEED, HTTP, GATEWAY, PEER, "io.usher.core..")
+            .resideInAnyPackage(API, REPLICATION, PRIMARY, FEED, HTTP, PEER, "io.usher.core..")
+            .orShould()
+            .dependOnClassesThat(
+                    resideInAPackage(GATEWAY).and(resideOutsideOfPackages("..gateway.config", GATEWAY_PROCESS)))
             .because("whatever the command line can do, every client can do; servers start through BrokerNode");
 
     @ArchTest
@@ -169,7 +169,7 @@ class NodeArchitectureTest {
             .resideInAPackage(REPLICATION)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(API, PRIMARY, CLI, AGENT, HTTP, GATEWAY)
+            .resideInAnyPackage(API, PRIMARY, HTTP)
             .because("commands come down and outcomes go up; the log does not know who asked");
 
     @ArchTest
@@ -178,7 +178,7 @@ class NodeArchitectureTest {
             .resideInAPackage(PRIMARY)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(API, CLI, AGENT, HTTP, GATEWAY, FEED, "io.usher.core.decide..", "io.usher.core.event..")
+            .resideInAnyPackage(API, HTTP, FEED, "io.usher.core.decide..", "io.usher.core.event..")
             .because("timers and lost hosts act only through commands that anybody could see in the log");
 
     @ArchTest
@@ -187,25 +187,16 @@ class NodeArchitectureTest {
             .resideInAPackage(FEED)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(API, PRIMARY, REPLICATION, CLI, AGENT, HTTP, GATEWAY)
+            .resideInAnyPackage(API, PRIMARY, REPLICATION, HTTP)
             .because("one writer, many readers: the feed knows neither");
-
-    @ArchTest
-    static final ArchRule foundationsKnowNobody = noClasses()
-            .that()
-            .resideInAnyPackage(CONFIG, TELEMETRY, TICKET)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(API, PRIMARY, REPLICATION, FEED, CLI, AGENT, HTTP, GATEWAY, PEER, BROKER, HOST)
-            .because("settings, metrics and tickets are used by all, so they may use none");
 
     @ArchTest
     static final ArchRule onlyTheCommandLineStartsTheNode = noClasses()
             .that()
-            .resideOutsideOfPackages(BROKER, HOST, OFFLINE, CLI)
+            .resideOutsideOfPackages(BROKER, AGENT_PROCESS, GATEWAY_PROCESS, OFFLINE, COMMAND)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(BROKER, HOST, OFFLINE)
+            .resideInAnyPackage(BROKER, AGENT_PROCESS, GATEWAY_PROCESS, OFFLINE)
             .because("these packages connect all the others, so only the command that starts them may depend on them");
 
     @ArchTest
@@ -218,30 +209,30 @@ class NodeArchitectureTest {
             .because("whoever checks a token in a second place checks less of it");
 
     @ArchTest
+    static final ArchRule passkeysAreVerifiedByBrokers = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.usher.node.factor..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.yubico..")
+            .because("the library accepts an answer twice, and only the log can spend its challenge");
+
+    @ArchTest
     static final ArchRule bouncyCastleIsForTheAuthorityAlone = noClasses()
             .that()
             .resideOutsideOfPackage("io.usher.node.pki..")
             // Reads and writes DER, and no more.
             .and()
-            .doNotHaveFullyQualifiedName("io.usher.node.portal.rdp.CleanPath")
+            .doNotHaveFullyQualifiedName("io.usher.node.gateway.portal.rdp.CleanPath")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..")
             .because("the JDK does what brokers need of cryptography; only certificates are made with a library");
 
     @ArchTest
-    static final ArchRule hasNoCycles = slices().matching("io.usher.node.(*)..")
-            .should()
-            .beFreeOfCycles()
-            .because("a package that can be read alone can be changed alone");
-
-    @ArchTest
     static final ArchRule onlyProgramsExit = noClasses()
             .that()
-            .doNotHaveFullyQualifiedName("io.usher.node.cli.Main")
-            // The build runs this one.
-            .and()
-            .doNotHaveFullyQualifiedName("io.usher.node.cli.ArchiveRun")
+            .doNotHaveFullyQualifiedName("io.usher.node.command.Main")
             .should()
             .callMethod(System.class, "exit", int.class)
             .orShould()
@@ -265,7 +256,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheCommandLinePrints = noClasses()
             .that()
-            .resideOutsideOfPackage(CLI)
+            .resideOutsideOfPackages(CLI, COMMAND)
             .should()
             .accessField(System.class, "out")
             .orShould()

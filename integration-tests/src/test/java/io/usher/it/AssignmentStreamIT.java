@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client library sends assignments on a stream while its broker dies. */
 @Timeout(480)
+@Tag("smoke")
 class AssignmentStreamIT {
 
     private static final int USERS = 2_000;

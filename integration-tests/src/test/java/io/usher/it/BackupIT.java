@@ -85,7 +85,7 @@ class BackupIT {
         assertThat(running.output()).contains("is in use by another broker process; stop it first");
         left.kill();
         CommandResult early = usher("site", "recover", configuration, "--i-accept-data-loss");
-        assertThat(early.output()).contains(": it is not gone. With a majority left start this broker as ever");
+        assertThat(early.output()).contains(". If a majority is left, start this broker normally");
         dead.forEach(cluster::forget);
 
         CommandResult look = usher("site", "recover", configuration, "--dry-run");
@@ -107,12 +107,14 @@ class BackupIT {
         dead.forEach(ServerProcess::start);
         for (ServerProcess old : dead) {
             assertThat(old.awaitEnd(LIMIT)).isNotZero();
-            assertThat(Files.readString(old.log())).contains("has begun anew at revision", "must not mix with it");
+            assertThat(Files.readString(old.log()))
+                    .contains("was recovered or restored from" + " a backup at revision", "cannot be used with it");
         }
-        List<ServerProcess> next = List.of(cluster.startNewcomer("b4", left), cluster.startNewcomer("b5", left));
-        for (ServerProcess newcomer : next) {
-            assertThat(cluster.statusOf(newcomer).getRole()).isEqualTo(Role.ROLE_STANDBY);
-            cluster.membership().add(left, newcomer);
+        List<ServerProcess> next =
+                List.of(cluster.startJoiningBroker("b4", left), cluster.startJoiningBroker("b5", left));
+        for (ServerProcess joiner : next) {
+            assertThat(cluster.statusOf(joiner).getRole()).isEqualTo(Role.ROLE_STANDBY);
+            cluster.membership().add(left, joiner);
         }
         cluster.awaitEqualDigests();
     }
@@ -135,7 +137,9 @@ class BackupIT {
 
         assertThat(lost.awaitEnd(LIMIT)).isNotZero();
         assertThat(Files.readString(lost.log()))
-                .contains("a backup begins a new site, and other brokers of site it run", "usher broker replace");
+                .contains(
+                        "restoring a backup creates a new site, but other brokers of site" + " it are running",
+                        "usher broker replace");
         assertThat(assignAll(cluster.client()))
                 .extracting(Assignment::getSession)
                 .isEqualTo(before.stream().map(Assignment::getSession).toList());
@@ -160,9 +164,9 @@ class BackupIT {
     /** A newcomer learns from the brokers which restored site it comes to: no other Raft group would let it in. */
     private static void grow(TestCluster restored) {
         ServerProcess asked = restored.broker("b1");
-        ServerProcess newcomer = restored.startNewcomer("b4", asked);
-        assertThat(restored.statusOf(newcomer).getRole()).isEqualTo(Role.ROLE_STANDBY);
-        restored.membership().add(asked, newcomer);
+        ServerProcess joiner = restored.startJoiningBroker("b4", asked);
+        assertThat(restored.statusOf(joiner).getRole()).isEqualTo(Role.ROLE_STANDBY);
+        restored.membership().add(asked, joiner);
         restored.awaitEqualDigests();
     }
 

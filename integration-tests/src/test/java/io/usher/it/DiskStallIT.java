@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 class DiskStallIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ROUNDS = Integer.getInteger("usher.test.disk-stalls", 3);
 
     @RegisterExtension
@@ -31,7 +31,7 @@ class DiskStallIT {
 
     @Test
     void theOthersGoOnWithoutAFailedCallAndTheBrokerIsBackWhenItsDiskIs() {
-        assumeTrue(ClusterBuilder.canHaveDisks(site.folder()), "disks in files need root and loop devices");
+        assumeTrue(ClusterBuilder.canHaveDisks(site.folder()), "unsupported here: needs root and loop devices");
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).onDisksOfTheirOwn());
         List<Duration> pauses = new ArrayList<>();
 
@@ -47,7 +47,7 @@ class DiskStallIT {
 
             Waiting.until(
                     "another primary",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> cluster.statuses().values().stream()
                             .anyMatch(status -> status.getRole() == BrokerStatus.Role.ROLE_PRIMARY
                                     && !status.getBroker().equals(primary.id())));
@@ -66,6 +66,6 @@ class DiskStallIT {
 
     private static void awaitWork(SteadyCalls people) {
         long before = people.answered();
-        Waiting.until("people at work", PATIENCE, () -> people.answered() > before + 50);
+        Waiting.until("people at work", TIMEOUT, () -> people.answered() > before + 50);
     }
 }

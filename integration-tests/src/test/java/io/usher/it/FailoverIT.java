@@ -2,6 +2,7 @@ package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.client.AccessStream;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
@@ -11,6 +12,7 @@ import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.Watcher;
 import io.usher.it.traffic.Workload;
+import io.usher.proto.v1.AccessEvent;
 import io.usher.proto.v1.Pool;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +26,7 @@ class FailoverIT {
 
     private static final HostFleet.Shape SIX_HOSTS = new HostFleet.Shape(6, Farm.POOL, 5);
     private static final Workload.Pace BUSY = new Workload.Pace(40, Duration.ofMillis(40));
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** Logons that take people longer than brokers wait for each other. */
     private static final int MORE_THAN_A_TIMEOUT = 100;
 
@@ -37,12 +39,15 @@ class FailoverIT {
         CheckedRun run = site.record(cluster);
         Watcher watcher = watcherOfAWorkingSite(run);
         Workload people = work(run);
+        AccessStream siem = new AccessStream(site.keep(cluster.client()));
 
         for (int round = 0; round < 2; round++) {
             awaitMoreWork(people);
+            siem.catchUp();
             ServerProcess primary = cluster.killPrimary();
             cluster.awaitPrimary();
             awaitMoreWork(people);
+            siem.catchUp();
             primary.start();
             ServerProcess secondary = neitherNor(cluster, primary);
             secondary.kill();
@@ -50,7 +55,15 @@ class FailoverIT {
             secondary.start();
         }
         people.close();
+        AccessEvent[] streamed = siem.catchUp().toArray(AccessEvent[]::new);
+        for (ServerProcess broker : cluster.brokers()) {
+            assertThat(AccessStream.of(cluster, broker))
+                    .as("access record of " + broker)
+                    .startsWith(streamed);
+        }
+
         Result result = run.finish();
+        siem.assertHasEachLaunchOf(result.log());
 
         assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
@@ -111,6 +124,6 @@ class FailoverIT {
 
     private static void awaitMoreWork(Workload people, int count) {
         int before = people.admitted();
-        Waiting.until("people at work", PATIENCE, () -> people.admitted() >= before + count);
+        Waiting.until("people at work", TIMEOUT, () -> people.admitted() >= before + count);
     }
 }

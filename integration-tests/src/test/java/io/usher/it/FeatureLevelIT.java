@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 class FeatureLevelIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int CONFLICT = 4;
     private static final int NOW = FeatureLevel.highest().value();
     private static final int NEXT = NOW + 1;
@@ -40,9 +40,9 @@ class FeatureLevelIT {
         assertThat(early.output())
                 .contains("needs feature level " + NEXT + ", the site is at " + NOW)
                 .contains("usher site upgrade");
-        CommandResult rehearsed = cluster.run(b1, "site", "upgrade", "--dry-run");
-        assertThat(rehearsed.status()).as(rehearsed.output()).isEqualTo(CONFLICT);
-        assertThat(rehearsed.output()).containsPattern("b1 .*YES").containsPattern("b2 .*TOO-OLD");
+        CommandResult dryRun = cluster.run(b1, "site", "upgrade", "--dry-run");
+        assertThat(dryRun.status()).as(dryRun.output()).isEqualTo(CONFLICT);
+        assertThat(dryRun.output()).containsPattern("b1 .*YES").containsPattern("b2 .*TOO-OLD");
         CommandResult tooEarly = cluster.run(b1, "site", "upgrade", "--yes");
         assertThat(tooEarly.status()).as(tooEarly.output()).isEqualTo(CONFLICT);
         assertThat(tooEarly.output())
@@ -87,16 +87,16 @@ class FeatureLevelIT {
         b3.switchTo(Installation.ofThisBuild());
         b3.start();
 
-        assertThat(b3.awaitEnd(PATIENCE)).isNotZero();
+        assertThat(b3.awaitEnd(TIMEOUT)).isNotZero();
         assertThat(Files.readString(b3.log()))
                 .contains("the site is at feature level " + NEXT + ", this version supports 1 to " + NOW);
     }
 
     private static void joinsInVain(TestCluster cluster, ServerProcess asked) throws IOException {
         asked.switchTo(Installation.ofThisBuild());
-        ServerProcess old = cluster.startNewcomer("b4", asked);
+        ServerProcess old = cluster.startJoiningBroker("b4", asked);
 
-        assertThat(old.awaitEnd(PATIENCE)).isNotZero();
+        assertThat(old.awaitEnd(TIMEOUT)).isNotZero();
         assertThat(Files.readString(old.log()))
                 .contains("supports feature levels up to " + NOW)
                 .contains("is at " + NEXT);

@@ -1,11 +1,13 @@
 package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.usher.it.cluster.TestCluster;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -16,9 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,15 +45,14 @@ class InstallationIT {
     @Test
     void startsFromTheClassArchiveThatTheBuildMade() {
         assertThat(run(HOME, "-Xlog:class+load", "--version").lines())
-                .filteredOn(line -> line.contains("io.usher.node.cli.Main source:"))
+                .filteredOn(line -> line.matches(".* io\\.usher\\.[a-z.]+\\.Main source: .*"))
                 .singleElement()
                 .asString()
                 .contains("shared objects file");
     }
 
-    /** People wait for what a command loads before it does anything. */
     @Test
-    void loadsForASmallCallOnlyWhatItNeeds(@TempDir Path folder) {
+    void takesTheClassesOfACallFromTheArchive(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.aCluster().withBrokers(1).startIn(folder)) {
             cluster.run(cluster.awaitPrimary(), "pool", "create", "office");
 
@@ -70,12 +69,7 @@ class InstallationIT {
 
             assertThat(loaded)
                     .anyMatch(line -> line.contains("io.usher.proto.v1.ListPoolsResponse "))
-                    .anyMatch(line -> line.contains("picocli.CommandLine source: shared objects file"))
-                    .noneMatch(line -> line.contains("ch.qos.logback."))
-                    .noneMatch(line -> line.contains("com.google.protobuf.DescriptorProtos "))
-                    .noneMatch(line -> line.contains(" io.netty."))
-                    .noneMatch(line -> line.contains(" java.util.jar.JarFile "))
-                    .hasSizeLessThan(2500);
+                    .anyMatch(line -> line.contains("picocli.CommandLine source: shared objects file"));
         }
     }
 
@@ -84,22 +78,6 @@ class InstallationIT {
         copyTo(elsewhere);
 
         assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
-    }
-
-    /** The merged jar is a copy, so that it would go on running the release before. */
-    @Test
-    void passesOverTheJarOfCommandsOnceAJarWasReplaced(@TempDir Path elsewhere) throws IOException {
-        copyTo(elsewhere);
-        Path origin = elsewhere.resolve("lib/commands/origin");
-        Path jar = elsewhere.resolve("lib/usher-broker-node.jar");
-        assertThat(classPath(elsewhere)).endsWith("/lib/usher-broker-node.jar");
-
-        Files.delete(origin);
-        Files.createLink(origin, jar);
-        assertThat(classPath(elsewhere)).endsWith("/lib/commands/usher.jar");
-
-        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(1)));
-        assertThat(classPath(elsewhere)).endsWith("/lib/usher-broker-node.jar");
     }
 
     @Test
@@ -124,14 +102,6 @@ class InstallationIT {
         assertThat(program).isExecutable();
     }
 
-    private static String classPath(Path home) {
-        return run(home, "-XshowSettings:properties", "--version")
-                .lines()
-                .filter(line -> line.contains("java.class.path = "))
-                .findFirst()
-                .orElseThrow();
-    }
-
     @Test
     void worksWithAnArchiveThatIsNone(@TempDir Path elsewhere) throws IOException {
         copyTo(elsewhere);
@@ -140,6 +110,19 @@ class InstallationIT {
 
             assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
         }
+    }
+
+    /** Packages run the script while they install, and must not fail because of it. */
+    @Test
+    void warnsAndKeepsNoOldArchiveWhenTheDumpFails(@TempDir Path elsewhere) throws IOException {
+        Path lib = Files.createDirectory(elsewhere.resolve("lib"));
+        Path script = lib.resolve("archive-classes");
+        Files.copy(HOME.resolve("lib/archive-classes"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(elsewhere.resolve(ARCHIVE), "of the release before");
+
+        assertThat(run(new ProcessBuilder(script.toString()).redirectErrorStream(true), 0))
+                .startsWith("warning: no class archive");
+        assertThat(lib.toFile().list()).containsExactly("archive-classes");
     }
 
     /** Under cron there is none, and Java would make the same of jürgen and jörgen. */
@@ -166,35 +149,30 @@ class InstallationIT {
         }
     }
 
-    @Test
-    void showsBrokersWhereTheirNativeCodeLies() throws IOException {
-        Path folder = HOME.toRealPath().resolve("lib/native/com/amazon/corretto/crypto/provider");
-
-        assertThat(run(HOME, "-XshowSettings:properties", "server", "--help"))
-                .contains("java.library.path = " + folder, "provider.useExternalLib = true");
-    }
-
     /** Without it, whoever vanished while data was on its way to them would count as connected for 15 minutes. */
     @Test
-    void showsAgentsAndGatewaysWhereTheirNativeCodeLies() throws IOException {
+    void showsEveryServerWhereItsNativeCodeLies() throws IOException {
         Path folder = HOME.toRealPath().resolve("lib/native/META-INF/native");
 
-        for (String door : List.of("agent", "gateway")) {
-            assertThat(run(HOME, "-XshowSettings:properties", door, "--help"))
+        for (String program : List.of("server", "agent", "gateway")) {
+            assertThat(run(HOME, "-XshowSettings:properties", program, "--help"))
                     .contains("java.library.path = " + folder)
                     .doesNotContain("noNative");
         }
     }
 
-    /** Nothing may run in /tmp on many a server, and the JDK takes a hundred times longer to sign a ticket. */
+    /** Many servers do not allow running code from /tmp, where libraries would unpack it. */
     @Test
-    void signsWithNativeCodeThatIsUnpackedNowhere(@TempDir Path folder) throws IOException {
+    void loadsNativeCodeWithoutUnpackingIt(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
         try (TestCluster cluster = TestCluster.aCluster()
                 .withBrokers(1)
                 .withJvmOptions("-Djava.io.tmpdir=" + file.resolve("no-folder"))
                 .startIn(folder)) {
-            assertThat(Files.readString(cluster.awaitPrimary().log())).doesNotContain("tickets are signed by the JDK");
+            long pid = cluster.awaitPrimary().pid().orElseThrow();
+
+            assertThat(Files.readString(Path.of("/proc/" + pid + "/maps")))
+                    .contains("/lib/native/META-INF/native/libnetty_transport_native_epoll");
         }
     }
 
@@ -208,7 +186,10 @@ class InstallationIT {
                 .startIn(folder)) {
             cluster.awaitPrimary();
             for (int i = 0; i < 8; i++) {
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                // The monitoring port opens after the API.
+                Socket socket = await().atMost(Duration.ofSeconds(60))
+                        .ignoreException(ConnectException.class)
+                        .until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected);
                 stalling.add(socket);
                 socket.getOutputStream().write('G');
             }

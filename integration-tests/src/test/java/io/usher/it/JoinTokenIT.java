@@ -6,8 +6,8 @@ import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
 import io.usher.node.enrollment.EnrollmentClient;
+import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
 import io.usher.node.enrollment.EnrollmentClient.Joined;
-import io.usher.node.enrollment.EnrollmentClient.Newcomer;
 import io.usher.node.enrollment.JoinTokenText;
 import io.usher.node.pki.AuthorityFiles;
 import io.usher.node.pki.CertificateRequest;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinTokenIT {
 
     private static final List<String> JVM = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private Path folder = Path.of("");
@@ -59,17 +59,17 @@ class JoinTokenIT {
         administrator();
         OsProcess first = start("b1", "");
         Waiting.until(
-                "b1 leads", PATIENCE, () -> usher("role grant agent ou:agents").startsWith("agent"));
+                "b1 leads", TIMEOUT, () -> usher("role grant agent ou:agents").startsWith("agent"));
 
         JoinTokenText token = JoinTokenText.parse(usher("token create broker --uses 2"));
         for (String id : List.of("b2", "b3")) {
             Joined joined = new EnrollmentClient(token, directory(id).path())
-                    .join(new Newcomer(id, List.of("127.0.0.1"), Optional.empty()), PATIENCE);
+                    .join(new JoinRequest(id, List.of("127.0.0.1"), Optional.empty()), TIMEOUT);
             start(id, "join: '" + joined.brokers().get(0) + "'\n");
         }
         Waiting.until(
                 "three brokers vote and have the keys",
-                PATIENCE,
+                TIMEOUT,
                 () -> usher("cluster status -o json").split("ROLE_SECONDARY", -1).length == 3
                         && AuthorityFiles.areThere(directory("b2"))
                         && AuthorityFiles.areThere(directory("b3")));
@@ -79,11 +79,11 @@ class JoinTokenIT {
         delete(folder.resolve("b1"));
         Waiting.until(
                 "one of the others leads",
-                PATIENCE,
+                TIMEOUT,
                 () -> usher("pool create office").contains("office"));
         JoinTokenText forHosts = JoinTokenText.parse(usher("token create host --pool office"));
         Joined host = new EnrollmentClient(forHosts, folder.resolve("h1"))
-                .join(new Newcomer("h1", List.of(), Optional.empty()), PATIENCE);
+                .join(new JoinRequest("h1", List.of(), Optional.empty()), TIMEOUT);
 
         assertThat(host.pool()).contains("office");
         assertThat(Files.readString(new TlsDirectory(folder.resolve("h1")).authority()))

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 class MembershipIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int REMOVED = 71;
     private static final int KILLED = 137;
 
@@ -47,8 +47,8 @@ class MembershipIT {
         ServerProcess b1 = cluster.broker("b1");
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), cluster.endpoints()));
 
-        ServerProcess b2 = cluster.startNewcomer("b2", b1);
-        ServerProcess b3 = cluster.startNewcomer("b3", b1);
+        ServerProcess b2 = cluster.startJoiningBroker("b2", b1);
+        ServerProcess b3 = cluster.startJoiningBroker("b3", b1);
         awaitStandby(cluster, b2);
         awaitStandby(cluster, b3);
         assertThat(membership.add(b1, b2).getWarningsList())
@@ -59,8 +59,8 @@ class MembershipIT {
         // Any broker may be asked, and passes it on.
         assertThat(membership.add(b2, b3).getWarningsList()).isEmpty();
         people.add(b3.endpoint());
-        ServerProcess b4 = cluster.startNewcomer("b4", b3);
-        ServerProcess b5 = cluster.startNewcomer("b5", b2);
+        ServerProcess b4 = cluster.startJoiningBroker("b4", b3);
+        ServerProcess b5 = cluster.startJoiningBroker("b5", b2);
         awaitStandby(cluster, b4);
         awaitStandby(cluster, b5);
         membership.add(b3, b4);
@@ -87,7 +87,7 @@ class MembershipIT {
             TestCluster cluster, SteadyCalls people, ServerProcess broker, ServerProcess asked) {
         people.leave(broker.id());
         RemoveBrokerResponse response = cluster.membership().remove(asked, broker);
-        assertThat(broker.awaitEnd(PATIENCE))
+        assertThat(broker.awaitEnd(TIMEOUT))
                 .as("exit status of a broker that was removed")
                 .isEqualTo(REMOVED);
         cluster.forget(broker);
@@ -99,7 +99,7 @@ class MembershipIT {
         // Those that were added later must be as easy to replace as those that the site began with.
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(1));
         ServerProcess b1 = cluster.broker("b1");
-        for (ServerProcess next : List.of(cluster.startNewcomer("b2", b1), cluster.startNewcomer("b3", b1))) {
+        for (ServerProcess next : List.of(cluster.startJoiningBroker("b2", b1), cluster.startJoiningBroker("b3", b1))) {
             awaitStandby(cluster, next);
             cluster.membership().add(b1, next);
         }
@@ -111,26 +111,25 @@ class MembershipIT {
         // No election timeout has passed: what the primary last heard of it is fresh.
         assertThatThrownBy(() -> cluster.membership().remove(other, other))
                 .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageContaining("would stop")
+                .hasMessageContaining("would lose its quorum")
                 .hasMessageContaining(lost.id() + " cannot be reached");
         cluster.wipe(lost);
-        ServerProcess impostor = cluster.startNewcomer(lost.id(), other);
-        assertThat(impostor.awaitEnd(PATIENCE)).isNotZero();
-        assertThat(Files.readString(impostor.log()))
-                .contains("comes with an empty storage directory: it has forgotten what it voted for");
+        ServerProcess impostor = cluster.startJoiningBroker(lost.id(), other);
+        assertThat(impostor.awaitEnd(TIMEOUT)).isNotZero();
+        assertThat(Files.readString(impostor.log())).contains("its storage directory is empty: it has lost its votes");
         cluster.forget(impostor);
         cluster.forget(lost);
 
-        ServerProcess again = cluster.startNewcomer(lost.id() + "x", other);
+        ServerProcess again = cluster.startJoiningBroker(lost.id() + "x", other);
         awaitStandby(cluster, again);
         CommandResult replaced = cluster.run(other, "broker", "replace", lost.id(), "--with", again.id(), "--yes");
 
         assertThat(replaced.output()).doesNotContain("warning");
         assertThat(replaced.status()).as(replaced.output()).isZero();
         assertThat(cluster.statusOf(again).getRole()).isEqualTo(Role.ROLE_SECONDARY);
-        ServerProcess late = cluster.startNewcomer(lost.id(), other);
-        assertThat(late.awaitEnd(PATIENCE)).isNotZero();
-        assertThat(Files.readString(late.log())).contains("its id is not used again");
+        ServerProcess late = cluster.startJoiningBroker(lost.id(), other);
+        assertThat(late.awaitEnd(TIMEOUT)).isNotZero();
+        assertThat(Files.readString(late.log())).contains("its id cannot be reused");
         cluster.forget(late);
         cluster.awaitEqualDigests();
     }
@@ -139,42 +138,42 @@ class MembershipIT {
     void anAdditionAndARemovalEndWellWhenThePrimaryIsKilledInTheMiddle() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         // Whom it asked first will be gone.
-        ServerProcess newcomer = cluster.startNewcomer("b4", cluster.awaitPrimary());
-        awaitStandby(cluster, newcomer);
+        ServerProcess joiner = cluster.startJoiningBroker("b4", cluster.awaitPrimary());
+        awaitStandby(cluster, joiner);
 
         UsherClient client = cluster.client();
-        CompletableFuture<State> added = CompletableFuture.supplyAsync(() -> addAnywhere(client, newcomer));
+        CompletableFuture<State> added = CompletableFuture.supplyAsync(() -> addAnywhere(client, joiner));
         ServerProcess first = cluster.killPrimary();
         assertThat(added.join()).isEqualTo(State.STATE_VOTING);
         first.start();
         cluster.awaitEqualDigests();
 
         CompletableFuture<CallOutcome<RemoveBrokerResponse>> removed = CompletableFuture.supplyAsync(
-                () -> client.call(BrokerServiceGrpc.getRemoveBrokerMethod(), Membership.removal(newcomer), PATIENCE));
+                () -> client.call(BrokerServiceGrpc.getRemoveBrokerMethod(), Membership.removal(joiner), TIMEOUT));
         ServerProcess second = cluster.killPrimary();
         assertThat(removed.join()).isInstanceOf(CallOutcome.Answered.class);
         // It may have led, and been killed.
-        assertThat(newcomer.awaitEnd(PATIENCE)).isIn(REMOVED, KILLED);
-        cluster.forget(newcomer);
-        if (second != newcomer) {
+        assertThat(joiner.awaitEnd(TIMEOUT)).isIn(REMOVED, KILLED);
+        cluster.forget(joiner);
+        if (second != joiner) {
             second.start();
         }
         cluster.awaitEqualDigests();
-        assertThat(cluster.awaitPrimary()).isNotEqualTo(newcomer);
+        assertThat(cluster.awaitPrimary()).isNotEqualTo(joiner);
     }
 
     @Test
     void aNewcomerWhoseAdditionAnElectionEndedWaitsAgain() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         List<ServerProcess> voters = cluster.brokers();
-        ServerProcess newcomer = cluster.startNewcomer("b4", cluster.awaitPrimary());
-        awaitStandby(cluster, newcomer);
+        ServerProcess joiner = cluster.startJoiningBroker("b4", cluster.awaitPrimary());
+        awaitStandby(cluster, joiner);
         UsherClient client = cluster.client();
         ServerProcess primary = cluster.awaitPrimary();
 
-        CompletableFuture<State> added = CompletableFuture.supplyAsync(() -> addAnywhere(client, newcomer));
+        CompletableFuture<State> added = CompletableFuture.supplyAsync(() -> addAnywhere(client, joiner));
         // It has the log then, and nobody else can agree to what the primary makes of it.
-        Waiting.until("a log for " + newcomer, PATIENCE, () -> isToldWhoLeads(newcomer));
+        Waiting.until("a log for " + joiner, TIMEOUT, () -> knowsLeader(joiner));
         voters.forEach(ServerProcess::pause);
         primary.kill();
         voters.stream().filter(broker -> broker != primary).forEach(ServerProcess::resume);
@@ -184,19 +183,19 @@ class MembershipIT {
         cluster.awaitEqualDigests();
     }
 
-    private static boolean isToldWhoLeads(ServerProcess newcomer) {
+    private static boolean knowsLeader(ServerProcess joiner) {
         try {
-            return Files.readString(newcomer.log()).contains("is told that");
+            return Files.readString(joiner.log()).contains("learned that");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Asks any broker again until it votes, as whoever gets no answer should. */
-    private static State addAnywhere(UsherClient client, ServerProcess newcomer) {
-        return Waiting.forValue("a vote of " + newcomer, PATIENCE, () -> {
+    private static State addAnywhere(UsherClient client, ServerProcess joiner) {
+        return Waiting.forValue("a vote of " + joiner, TIMEOUT, () -> {
             CallOutcome<AddBrokerResponse> outcome =
-                    client.call(BrokerServiceGrpc.getAddBrokerMethod(), Membership.addition(newcomer), PATIENCE);
+                    client.call(BrokerServiceGrpc.getAddBrokerMethod(), Membership.addition(joiner), TIMEOUT);
             if (outcome instanceof CallOutcome.Refused<AddBrokerResponse> refused
                     && refused.reason().equals("BROKER_NOT_WAITING")) {
                 // A new primary hears of it within seconds, and this client gives each broker two.
@@ -210,12 +209,12 @@ class MembershipIT {
         });
     }
 
-    private static void awaitStandby(TestCluster cluster, ServerProcess newcomer) {
-        assertThat(cluster.statusOf(newcomer).getRole()).isEqualTo(Role.ROLE_STANDBY);
+    private static void awaitStandby(TestCluster cluster, ServerProcess joiner) {
+        assertThat(cluster.statusOf(joiner).getRole()).isEqualTo(Role.ROLE_STANDBY);
     }
 
     private static void awaitWork(SteadyCalls people) {
         long before = people.answered();
-        Waiting.until("people at work", PATIENCE, () -> people.answered() > before + 100);
+        Waiting.until("people at work", TIMEOUT, () -> people.answered() > before + 100);
     }
 }

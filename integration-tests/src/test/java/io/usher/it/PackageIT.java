@@ -130,6 +130,27 @@ class PackageIT {
     }
 
     @Test
+    void movesTheGatewayToItsOwnUserBeforeItStarts() throws Exception {
+        String hook = "usr/lib/usher/lib/gateway-user-hook";
+        assertThat(tree.resolve(hook)).isExecutable();
+        assertThat(run("dpkg-deb", "--info", made(".deb").toString(), "postinst"))
+                .containsSubsequence("--no-create-home usher-gateway", hook, "deb-systemd-invoke start");
+
+        assumeTrue(isThere("rpmbuild"), "there is no rpmbuild");
+        assertThat(run("rpm", "--query", "--scripts", "--package", made(".rpm").toString()))
+                .containsSubsequence("/sbin/nologin usher-gateway", hook, "systemctl start");
+    }
+
+    /** An archive counts only with the JDK and the folder that it was made with. */
+    @Test
+    void bringsTheClassListButNoArchive() {
+        Path lib = tree.resolve("usr/lib/usher/lib");
+
+        assertThat(lib.resolve("usher.classlist")).content().contains("io/usher/proto/v1/ListPoolsResponse\n");
+        assertThat(lib.resolve("usher.jsa")).doesNotExist();
+    }
+
+    @Test
     void bringsTheNativeCodeOfItsOwnMachineAlone() throws Exception {
         Path lib = tree.resolve("usr/lib/usher/lib");
         boolean isArm = System.getProperty("os.arch").equals("aarch64");
@@ -248,8 +269,8 @@ class PackageIT {
     void bringsEverythingThatItsPagesLinkTo() throws Exception {
         Path pages = tree.resolve("usr/share/doc/usher");
         List<Path> all = new ArrayList<>(List.of(pages.resolve("README.md")));
-        try (Stream<Path> topics = Files.list(pages.resolve("broker-node/docs"))) {
-            topics.forEach(all::add);
+        try (Stream<Path> topics = Files.walk(pages.resolve("broker-node/docs"))) {
+            topics.filter(file -> file.toString().endsWith(".md")).forEach(all::add);
         }
         for (Path page : all) {
             Matcher link = Pattern.compile("]\\(([^)#:\\s]+)[)#]").matcher(Files.readString(page));

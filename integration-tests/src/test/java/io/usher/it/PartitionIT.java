@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class PartitionIT {
 
     private static final Duration SHORT = Duration.ofSeconds(4);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** For what takes some two seconds when nothing else is done on the machine. */
     private static final Duration SOON = Duration.ofSeconds(5);
 
@@ -102,7 +102,7 @@ class PartitionIT {
     private void cutOffAndAwaitBack(ServerProcess away) {
         cluster.cutOff(away);
         awaitMoreWork();
-        Waiting.until("the others lead", PATIENCE, () -> cluster.awaitPrimary() != away);
+        Waiting.until("the others lead", TIMEOUT, () -> cluster.awaitPrimary() != away);
         cluster.healForNewConnections();
 
         RecordingClient alone =
@@ -153,6 +153,6 @@ class PartitionIT {
 
     private void awaitMoreWork() {
         int before = people.admitted();
-        Waiting.until("people at work", PATIENCE, () -> people.admitted() >= before + 10);
+        Waiting.until("people at work", TIMEOUT, () -> people.admitted() >= before + 10);
     }
 }

@@ -153,6 +153,7 @@ class PlacementIT {
 
     /** Whoever only looks may ask any broker: this one is asked alone, and is not the primary. */
     private static void secondariesExplainForeseeAndReplay(TestCluster cluster) {
+        cluster.awaitEveryBroker();
         ServerProcess asked = cluster.secondaries().get(0);
         for (String words : List.of("explain --user noa", "what-if --user olga --resource near", "replay --from 1")) {
             CommandResult result = cluster.run(asked, (words + " -o yaml").split(" "));

@@ -56,6 +56,7 @@ final class PlantScenario {
                 comeAllAtOnce(run, administrator, Pool.newBuilder().setMaxSessionsPerHost(2), 7);
             case UNCHECKED_FENCE -> arriveWithAnOldTicket(run, administrator);
             case STALE_READS -> readFromWhoeverWasCutOff(started, run, administrator);
+            case MISSING_FSYNC, FORGOTTEN_VOTE -> throw new IllegalArgumentException(plant + " needs a campaign");
             case NEXT_FEATURE_LEVEL, NEXT_FOLDERS -> throw new IllegalArgumentException(plant + " is no bug");
         }
         return run.finish();
@@ -72,7 +73,7 @@ final class PlantScenario {
     /** Whether a violation of this rule is a sign of the bug. */
     boolean isFoundAs(String rule) {
         return switch (plant) {
-            case STALE_READS -> rule.equals("older than what had been told before");
+            case STALE_READS -> rule.equals("older than an earlier answer");
             default -> rule.equals("answer differs from the log");
         };
     }

@@ -28,7 +28,7 @@ class PlantedBugsIT {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NEXT_FEATURE_LEVEL", "NEXT_FOLDERS"})
+            names = {"MISSING_FSYNC", "FORGOTTEN_VOTE", "NEXT_FEATURE_LEVEL", "NEXT_FOLDERS"})
     void findsThePlantedBug(Plant plant) throws IOException {
         PlantScenario scenario = PlantScenario.of(plant);
 

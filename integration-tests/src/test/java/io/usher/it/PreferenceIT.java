@@ -26,7 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 class PreferenceIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** Includes the start of a broker on a busy machine. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension
     final SiteExtension site = new SiteExtension();
@@ -43,31 +44,31 @@ class PreferenceIT {
 
         first.kill();
         // Another one may be elected faster; it hands the lead on.
-        Waiting.until("the preferred one to lead", PATIENCE, () -> cluster.awaitPrimary() == preferred);
+        Waiting.until("the preferred one to lead", TIMEOUT, () -> cluster.awaitPrimary() == preferred);
 
         first.start();
         cluster.awaitEqualDigests();
         run(cluster, other, "broker", "disable", other.id());
-        Waiting.until("clients to be turned away", PATIENCE, () -> "BROKER_NOT_SERVING".equals(asked(cluster, other)));
+        Waiting.until("clients to be turned away", TIMEOUT, () -> "BROKER_NOT_SERVING".equals(asked(cluster, other)));
         preferred.kill();
-        Waiting.until("one that is enabled to lead", PATIENCE, () -> cluster.awaitPrimary() == first);
+        Waiting.until("one that is enabled to lead", TIMEOUT, () -> cluster.awaitPrimary() == first);
 
         // It comes back, and takes the lead: at once so soon after an election, and otherwise once it has been steady.
         run(cluster, first, "broker", "update", preferred.id(), "--failback-after", "3s");
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), List.of(first.endpoint())));
         preferred.start();
-        Waiting.until("the lead to come back", PATIENCE, () -> cluster.awaitPrimary() == preferred);
+        Waiting.until("the lead to come back", TIMEOUT, () -> cluster.awaitPrimary() == preferred);
         people.close();
         assertThat(people.failures()).isEmpty();
         assertThat(cluster.run(first, "broker", "list").output()).containsPattern("by (priority|failback)");
 
         run(cluster, other, "broker", "enable", other.id());
-        Waiting.until("clients to be served", PATIENCE, () -> "POOL_NOT_FOUND".equals(asked(cluster, other)));
+        Waiting.until("clients to be served", TIMEOUT, () -> "POOL_NOT_FOUND".equals(asked(cluster, other)));
     }
 
     /** Brokers tell the site about themselves within a second after they began. */
     private static void run(TestCluster cluster, ServerProcess asked, String... arguments) {
-        Waiting.until("'usher " + String.join(" ", arguments) + "'", PATIENCE, () -> {
+        Waiting.until("'usher " + String.join(" ", arguments) + "'", TIMEOUT, () -> {
             CommandResult result = cluster.run(asked, arguments);
             assertThat(result.output()).doesNotContain("Usage");
             return result.status() == 0;
@@ -82,7 +83,7 @@ class PreferenceIT {
                             broker.id(),
                             PoolServiceGrpc.getGetPoolMethod(),
                             GetPoolRequest.newBuilder().setName("pools/none").build(),
-                            PATIENCE.toNanos()));
+                            TIMEOUT.toNanos()));
         } catch (StatusRuntimeException e) {
             return Optional.ofNullable(StatusProto.fromThrowable(e)).stream()
                     .flatMap(status -> status.getDetailsList().stream())

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 class PromotionIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int ROUNDS = 6;
     /** Far below an election, which takes a second at least in these tests; the goal is 50 ms on an idle machine. */
     private static final Duration LONGEST_MEDIAN = Duration.ofMillis(400);
@@ -44,29 +44,29 @@ class PromotionIT {
         awaitBrokers(cluster, 3);
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), cluster.endpoints()));
         List<SteadyCalls.Longest> longest = new ArrayList<>();
-        List<SteadyCalls.Longest> usual = new ArrayList<>();
+        List<SteadyCalls.Longest> normal = new ArrayList<>();
 
         for (int round = 0; round < ROUNDS; round++) {
             long before = people.answered();
-            Waiting.until("people at work", PATIENCE, () -> people.answered() > before + 200);
-            usual.add(people.longest());
+            Waiting.until("people at work", TIMEOUT, () -> people.answered() > before + 200);
+            normal.add(people.longest());
             ServerProcess next = cluster.secondaries().get(round % 2);
             // Any broker may be asked: the primary, the one that is to lead, or the third.
             ServerProcess asked = cluster.brokers().get(round % 3);
 
             // On a busy machine the other one may not take over in time; that is refused, and nothing changes.
             PromoteBrokerResponse response =
-                    Waiting.forValue("the promotion of " + next, PATIENCE, () -> promoted(cluster, asked, next.id()));
+                    Waiting.forValue("the promotion of " + next, TIMEOUT, () -> promoted(cluster, asked, next.id()));
 
             assertThat(response.getBroker().getName()).isEqualTo("brokers/" + next.id());
             assertThat(response.getBroker().getLead().getCause()).isEqualTo(Lead.Cause.CAUSE_PROMOTION);
             assertThat(cluster.awaitPrimary()).isEqualTo(next);
             long after = people.answered();
-            Waiting.until("people at work", PATIENCE, () -> people.answered() > after + 50);
+            Waiting.until("people at work", TIMEOUT, () -> people.answered() > after + 50);
             longest.add(people.longest());
         }
         people.close();
-        System.out.println("promotion: longest write and read of each round: " + longest + ", between them: " + usual);
+        System.out.println("promotion: longest write and read of each round: " + longest + ", between them: " + normal);
 
         assertThat(people.failures()).isEmpty();
         assertThat(median(longest)).as("median write of %s", longest).isLessThan(LONGEST_MEDIAN);
@@ -95,7 +95,7 @@ class PromotionIT {
         dead.kill();
         Waiting.until(
                 "the silence of " + dead,
-                PATIENCE,
+                TIMEOUT,
                 () -> String.valueOf(attempt(cluster, primary, dead.id())).contains("has not answered"));
 
         assertThat(cluster.awaitPrimary()).isEqualTo(primary);
@@ -118,14 +118,14 @@ class PromotionIT {
                                 .setName("brokers/" + id)
                                 .setRequestId(Farm.newRequestId())
                                 .build(),
-                        PATIENCE.toNanos());
+                        TIMEOUT.toNanos());
     }
 
     /** The site knows its brokers a moment after it has a primary. */
     private static void awaitBrokers(TestCluster cluster, int count) {
         Waiting.until(
                 "the site to know its brokers",
-                PATIENCE,
+                TIMEOUT,
                 () -> brokers(cluster).size() == count
                         && brokers(cluster).stream().anyMatch(Broker::hasLead));
     }
@@ -135,7 +135,7 @@ class PromotionIT {
                         .call(
                                 BrokerServiceGrpc.getListBrokersMethod(),
                                 ListBrokersRequest.getDefaultInstance(),
-                                PATIENCE))
+                                TIMEOUT))
                 .getBrokersList();
     }
 }

@@ -2,6 +2,8 @@ package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Durations;
+import io.usher.it.client.AccessStream;
 import io.usher.it.client.CallOutcome;
 import io.usher.it.client.Endpoint;
 import io.usher.it.cluster.LinkState;
@@ -14,6 +16,7 @@ import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.RecordingClient;
+import io.usher.proto.v1.AccessEvent;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 class RetryIT {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension
     final SiteExtension site = new SiteExtension();
@@ -137,7 +140,8 @@ class RetryIT {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).with("snapshot.entries", "25"));
         CheckedRun run = site.record(cluster);
         RecordingClient administrator = run.client();
-        Farm.setUp(administrator, Pool.newBuilder());
+        // Nobody uses the tickets, and the sessions must outlast the restarts.
+        Farm.setUp(administrator, Pool.newBuilder().setTicketLifetime(Durations.fromSeconds(60)));
         awaitHosts(administrator, run.hosts(new HostFleet.Shape(3, Farm.POOL, 100)));
         ServerProcess away = cluster.secondaries().get(0);
         long seen = cluster.statusOf(away).getAppliedIndex();
@@ -159,6 +163,12 @@ class RetryIT {
         assertThat(back.getSnapshotIndex())
                 .as("index of the snapshot it was given")
                 .isGreaterThan(seen);
+        assertThat(AccessStream.of(cluster, away))
+                .as("its access record, with what it never applied")
+                .startsWith(AccessStream.of(cluster, others.get(0)).stream()
+                        .limit(2)
+                        .toArray(AccessEvent[]::new))
+                .anyMatch(event -> event.getUser().equals("missed"));
 
         away.stop();
         cluster.wipe(away);

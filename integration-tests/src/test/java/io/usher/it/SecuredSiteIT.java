@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecuredSiteIT {
 
     private static final List<String> JVM = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m");
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int NOT_PERMITTED = 7;
     private static final Pattern EXPORT = Pattern.compile("(USHER_[A-Z]+)=(\\S+)");
 
@@ -61,7 +61,7 @@ class SecuredSiteIT {
         // Nobody but who the configuration names is let in, until roles are granted.
         Waiting.until(
                 "a primary",
-                PATIENCE,
+                TIMEOUT,
                 () -> usher(alice, "role grant agent ou:agents").exit() == 0);
         expectDone(alice, "role grant client ou:staff");
         expectDone(alice, "pool create office");
@@ -69,13 +69,13 @@ class SecuredSiteIT {
         startAgent(agentTls);
         Waiting.until(
                 "the host is up",
-                PATIENCE,
+                TIMEOUT,
                 () -> usher(alice, "host list").text().contains("UP"));
 
         assertThat(usher(bob, "assign --user bob desk").exit()).isZero();
         Said denied = usher(bob, "assign --user alice desk");
         assertThat(denied.exit()).isEqualTo(NOT_PERMITTED);
-        assertThat(denied.text()).contains("a client asks for its own user alone, bob");
+        assertThat(denied.text()).contains("a client can act only for its own user, bob");
         assertThat(usher(bob, "pool list").exit()).isEqualTo(NOT_PERMITTED);
         assertThat(usher(bob, "role whoami").text()).contains("cn:bob").contains("client");
 

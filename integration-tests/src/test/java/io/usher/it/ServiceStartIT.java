@@ -36,21 +36,21 @@ class ServiceStartIT {
 
     @Test
     void aStartIsOverWhenTheBrokerServes() throws IOException {
-        Path told = folder.resolve("told");
+        Path outputFile = folder.resolve("told");
         String socket = folder.resolve("notify").toString();
         start(
-                told,
+                outputFile,
                 JDK + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 NotifySocket.class.getName(),
                 socket);
-        await().atMost(LIMIT).until(() -> Files.readString(told).contains(NotifySocket.LISTENS));
+        await().atMost(LIMIT).until(() -> Files.readString(outputFile).contains(NotifySocket.LISTENS));
 
         startBroker(folder.resolve("log"), "NOTIFY_SOCKET=" + socket);
 
-        await().atMost(LIMIT).until(() -> Files.readString(told).contains("READY=1"));
+        await().atMost(LIMIT).until(() -> Files.readString(outputFile).contains("READY=1"));
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
             assertThat(client.isConnected()).isTrue();
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 class StandbyIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension
     final SiteExtension site = new SiteExtension();
@@ -38,9 +38,14 @@ class StandbyIT {
         ServerProcess second = cluster.secondaries().get(1);
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), List.of(primary.endpoint())));
 
-        ServerProcess standby = cluster.startNewcomer("b4", first);
+        ServerProcess standby = cluster.startJoiningBroker("b4", first);
         assertThat(cluster.statusOf(standby).getRole()).isEqualTo(Role.ROLE_STANDBY);
         assertThat(run(cluster, second, "broker", "add", "b4", "--standby")).doesNotContain("warning");
+        // It registers by itself, once it has the log.
+        Waiting.until(
+                "b4 is registered",
+                TIMEOUT,
+                () -> cluster.run(second, "broker", "get", "b4").status() == 0);
         long pid = standby.pid().orElseThrow();
         update(cluster, Broker.newBuilder().setName("brokers/b4").setStandby(false));
         awaitRole(cluster, standby, Role.ROLE_SECONDARY);
@@ -54,7 +59,7 @@ class StandbyIT {
         awaitRole(cluster, standby, Role.ROLE_SECONDARY);
         second.kill();
         long before = people.answered();
-        Waiting.until("people at work with two of three votes", PATIENCE, () -> people.answered() > before + 100);
+        Waiting.until("people at work with two of three votes", TIMEOUT, () -> people.answered() > before + 100);
         assertThat(run(cluster, primary, "broker", "list")).containsPattern(first.id() + " .* STANDBY");
 
         // Otherwise it could stand in for the second one before anybody looks.
@@ -86,14 +91,12 @@ class StandbyIT {
         if (changes.hasStandInAfter()) {
             request.getUpdateMaskBuilder().addPaths("stand_in_after");
         }
-        cluster.client().once("b4", BrokerServiceGrpc.getUpdateBrokerMethod(), request.build(), PATIENCE.toNanos());
+        cluster.client().once("b4", BrokerServiceGrpc.getUpdateBrokerMethod(), request.build(), TIMEOUT.toNanos());
     }
 
     private static void awaitRole(TestCluster cluster, ServerProcess broker, Role role) {
         Waiting.until(
-                broker + " as " + role,
-                PATIENCE,
-                () -> statusOf(cluster, broker).getRole() == role);
+                broker + " as " + role, TIMEOUT, () -> statusOf(cluster, broker).getRole() == role);
     }
 
     private static BrokerStatus statusOf(TestCluster cluster, ServerProcess broker) {

@@ -42,12 +42,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("alone")
 @Tag("upgrade")
-@Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Timeout(value = 900, unit = TimeUnit.SECONDS)
 class UpgradeIT {
 
     private static final HostFleet.Shape SIX_HOSTS = new HostFleet.Shape(6, Farm.POOL, 5);
     private static final Workload.Pace STEADY = new Workload.Pace(10, Duration.ofMillis(100));
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** A broker replays the whole log of the story when it starts, while the load goes on. */
+    private static final Duration CATCHING_UP = Duration.ofMinutes(3);
+
     private static final int CONFLICT = 4;
 
     private final Installation present = Installation.ofThisBuild();
@@ -148,7 +151,7 @@ class UpgradeIT {
     private static void agree(TestCluster cluster) {
         Map<String, TestCluster.StateDigest> digests = Waiting.forValue(
                 "the digest of every broker at one revision",
-                PATIENCE,
+                CATCHING_UP,
                 () -> Optional.of(cluster.digestsAhead()).filter(UpgradeIT::areOfOneRevision));
         assertThat(Set.copyOf(digests.values())).as(digests.toString()).hasSize(1);
     }
@@ -164,7 +167,7 @@ class UpgradeIT {
 
     /** On a busy machine the other one may not take over in time; that is refused, and nothing changes. */
     private static void promote(TestCluster cluster, ServerProcess next) {
-        Waiting.until("the promotion of " + next, PATIENCE, () -> {
+        Waiting.until("the promotion of " + next, TIMEOUT, () -> {
             try {
                 cluster.client()
                         .once(
@@ -174,7 +177,7 @@ class UpgradeIT {
                                         .setName("brokers/" + next.id())
                                         .setRequestId(Farm.newRequestId())
                                         .build(),
-                                PATIENCE.toNanos());
+                                TIMEOUT.toNanos());
                 return true;
             } catch (StatusRuntimeException e) {
                 assertThat(e.getStatus().getCode()).as(e.getMessage()).isEqualTo(Status.Code.FAILED_PRECONDITION);
@@ -196,7 +199,7 @@ class UpgradeIT {
         b3.stop();
         b3.switchTo(earlier.installation());
         b3.start();
-        assertThat(b3.awaitEnd(PATIENCE)).isNotZero();
+        assertThat(b3.awaitEnd(TIMEOUT)).isNotZero();
         String log = Files.readString(b3.log());
         System.out.println("upgrade: the previous release says: "
                 + log.lines()
@@ -216,6 +219,6 @@ class UpgradeIT {
 
     private static void awaitWork(SteadyCalls people) {
         long before = people.answered();
-        Waiting.until("people at work", PATIENCE, () -> people.answered() > before + 100);
+        Waiting.until("people at work", TIMEOUT, () -> people.answered() > before + 100);
     }
 }

@@ -6,7 +6,7 @@ import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
 
 /**
- * Adds a host without an agent, for which gateways speak. Hosts with an agent register instead.
+ * Adds an agentless host, whose state gateways report. Hosts with an agent register instead.
  *
  * @param settings with the address of the host
  */

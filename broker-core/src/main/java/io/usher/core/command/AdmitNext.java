@@ -11,7 +11,7 @@ import io.usher.core.model.pool.PoolId;
 public record AdmitNext(PoolId pool) implements Command {
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

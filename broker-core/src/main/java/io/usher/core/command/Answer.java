@@ -48,8 +48,22 @@ public sealed interface Answer extends Reply {
     /** The join token after the command. */
     record JoinTokenAnswer(JoinToken token) implements Answer {}
 
+    /**
+     * A broker may issue a certificate.
+     *
+     * @param issued the time of issue that it must have
+     * @param latestEnd when it must end at the latest
+     */
+    record CertificatePermitted(LogTime issued, Optional<LogTime> latestEnd) implements Answer {}
+
+    /** Whether an update has changed a sign-in that continues. */
+    record SignInUpdated(boolean isChanged) implements Answer {}
+
     /** A user was signed out. */
     record UserSignedOut(int signIns) implements Answer {}
+
+    /** Whether a sign-in has shown a second factor with this command. */
+    record SecondFactorChecked(boolean accepted) implements Answer {}
 
     /** The pool after the command. */
     record PoolAnswer(Pool pool) implements Answer {}
@@ -170,7 +184,7 @@ public sealed interface Answer extends Reply {
     /** The number of hosts whose logon control has changed. */
     record LogonsControlled(int hosts) implements Answer {}
 
-    /** The rule of notifications after the command. */
+    /** The notification rule after the command. */
     record NotificationRuleAnswer(NotificationRule rule) implements Answer {}
 
     /** The schedule after the command. */

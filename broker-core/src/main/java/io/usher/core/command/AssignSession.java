@@ -3,6 +3,7 @@ package io.usher.core.command;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.ResourceId;
+import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
@@ -21,10 +22,11 @@ import java.util.Optional;
  *     {@value #MAX_GROUPS_LENGTH} characters together
  * @param mayWait how long the client waits in the queue when no seat is free, 1 s to 1 h in whole milliseconds; empty
  *     for not at all
- * @param prelaunch whether the session is begun before the user asks for it: held for a while, and for the next launch;
- *     never together with a wait
+ * @param prelaunch whether to start the session before the user asks for it, and hold it for the next launch; cannot be
+ *     combined with a wait
  * @param useKnownGroups whether the groups of the user's latest sign-in count where the request has none
  * @param returnTo the only session that may be assigned; nothing is started in it. Never with a wait or a prelaunch
+ * @param blockedTransfers the transfers that the caller blocks on the connection; must include those of the resource
  */
 public record AssignSession(
         UserName user,
@@ -34,31 +36,34 @@ public record AssignSession(
         Optional<Duration> mayWait,
         boolean prelaunch,
         @AddedLater(level = 3) boolean useKnownGroups,
-        @AddedLater(level = 4) Optional<ReturnTarget> returnTo)
+        @AddedLater(level = 4) Optional<ReturnTarget> returnTo,
+        @AddedLater(level = 4) List<Transfer> blockedTransfers)
         implements Command {
 
     /** Shortest wait; anything shorter counts as none. */
     public static final Duration MIN_WAIT = Duration.ofSeconds(1);
-    /** Longest wait: no user waits in front of a window for longer. */
+    /** Maximum wait: no user would wait longer. */
     public static final Duration MAX_WAIT = Duration.ofHours(1);
 
-    /** Most groups of one user: slightly more than an access token of common directories holds. */
+    /** Maximum groups of one user: slightly more than an access token of common directories holds. */
     public static final int MAX_GROUPS = 1_024;
-    /** Most characters in all groups of one user, so that an entry of the log stays small. */
+    /** Maximum characters in all groups of one user, so that an entry of the log stays small. */
     public static final int MAX_GROUPS_LENGTH = 32_768;
 
     public AssignSession {
         groups = requireGroups(groups);
+        blockedTransfers = Transfer.sorted(blockedTransfers);
         mayWait.ifPresent(AssignSession::requireWait);
         if (prelaunch && mayWait.isPresent()) {
-            throw new IllegalArgumentException("a session that is begun ahead must not wait for a seat");
+            throw new IllegalArgumentException("a prelaunched session cannot wait in the queue");
         }
         if (returnTo.isPresent() && (prelaunch || mayWait.isPresent())) {
-            throw new IllegalArgumentException("a return to a session cannot be combined with a wait or a prelaunch");
+            throw new IllegalArgumentException(
+                    "reconnecting to a named session cannot be combined with a wait or a prelaunch");
         }
     }
 
-    /** A request whose groups are all that count. */
+    /** A request that does not fall back on the user's known groups. */
     public AssignSession(
             UserName user,
             ResourceId resource,
@@ -66,7 +71,7 @@ public record AssignSession(
             List<GroupName> groups,
             Optional<Duration> mayWait,
             boolean prelaunch) {
-        this(user, resource, client, groups, mayWait, prelaunch, false, Optional.empty());
+        this(user, resource, client, groups, mayWait, prelaunch, false, Optional.empty(), List.of());
     }
 
     /** A request without a prelaunch. */
@@ -85,29 +90,52 @@ public record AssignSession(
         this(user, resource, client, List.of());
     }
 
-    /** The request of a waiting user, to be decided again. */
+    /** The request of a waiting user, to be decided again. Its transfers were checked when it began to wait. */
     public static AssignSession of(Wish wish) {
-        return new AssignSession(wish.user(), wish.resource(), wish.client(), wish.groups());
+        return new AssignSession(wish.user(), wish.resource(), wish.client(), wish.groups()).blockingAll();
     }
 
     /** The same request with another spelling of the user's name. */
     public AssignSession by(UserName spelled) {
         return spelled.equals(user)
                 ? this
-                : new AssignSession(spelled, resource, client, groups, mayWait, prelaunch, useKnownGroups, returnTo);
+                : new AssignSession(
+                        spelled,
+                        resource,
+                        client,
+                        groups,
+                        mayWait,
+                        prelaunch,
+                        useKnownGroups,
+                        returnTo,
+                        blockedTransfers);
     }
 
     /** The same request with the groups that the site knows. */
     public AssignSession in(List<GroupName> known) {
-        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false, returnTo);
+        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false, returnTo, blockedTransfers);
     }
 
-    /** The same request without the session to return to, if a site of the level does not support that. */
+    /** The same request without what a site of the level does not support. */
     public AssignSession at(FeatureLevel level) {
         return level.covers(FeatureLevel.LAUNCHES)
                 ? this
                 : new AssignSession(
-                        user, resource, client, groups, mayWait, prelaunch, useKnownGroups, Optional.empty());
+                        user,
+                        resource,
+                        client,
+                        groups,
+                        mayWait,
+                        prelaunch,
+                        useKnownGroups,
+                        Optional.empty(),
+                        List.of());
+    }
+
+    /** The same request from a caller that blocks whatever a resource asks for. */
+    public AssignSession blockingAll() {
+        return new AssignSession(
+                user, resource, client, groups, mayWait, prelaunch, useKnownGroups, returnTo, Transfer.ALL);
     }
 
     /** The request without the time that it may wait. */
@@ -139,21 +167,21 @@ public record AssignSession(
         }
         if (groups.size() > MAX_GROUPS) {
             throw new IllegalArgumentException("groups must be at most " + MAX_GROUPS + ", found " + groups.size()
-                    + "; send those that rules name");
+                    + "; send only the groups that rules use");
         }
         int length = groups.stream().mapToInt(group -> group.value().length()).sum();
         if (length > MAX_GROUPS_LENGTH) {
             throw new IllegalArgumentException("groups must have at most " + MAX_GROUPS_LENGTH
-                    + " characters together, found " + length + "; send those that rules name");
+                    + " characters together, found " + length + "; send only the groups that rules use");
         }
         if (groups.stream().distinct().count() != groups.size()) {
-            throw new IllegalArgumentException("groups must be different, found one twice");
+            throw new IllegalArgumentException("groups must not contain duplicates");
         }
         return List.copyOf(groups);
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 
@@ -162,15 +190,26 @@ public record AssignSession(
         if (returnTo.isPresent()) {
             return FeatureLevel.LAUNCHES;
         }
+        if (!blockedTransfers.isEmpty()) {
+            return FeatureLevel.SECURITY;
+        }
         return useKnownGroups ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 
-    /** Also without the wish for known groups, which a broker drops until the site has the level for it. */
+    /** Also clears useKnownGroups, which a broker drops until the site's feature level supports it. */
     @Override
     public Command asked() {
         return client.address().isEmpty() && !useKnownGroups
                 ? this
                 : new AssignSession(
-                        user, resource, client.withoutAddress(), groups, mayWait, prelaunch, false, returnTo);
+                        user,
+                        resource,
+                        client.withoutAddress(),
+                        groups,
+                        mayWait,
+                        prelaunch,
+                        false,
+                        returnTo,
+                        blockedTransfers);
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * Makes several changes of settings, all or none of them. Each one is decided as if those before it had been made.
  *
- * @param changes at most {@value #MOST}; none only to look for the answer to an earlier request
+ * @param changes at most {@value #MAX}; none only to look for the answer to an earlier request
  * @param wanted fingerprint of what the caller sent: a retry reads another state, and so asks for other changes
  */
 public record ChangeSettings(List<Command> changes, long wanted) implements Command {
 
-    /** More would keep the callers of all brokers waiting. */
-    public static final int MOST = 2_000;
+    /** A larger batch would block callers on all brokers. */
+    public static final int MAX = 2_000;
 
     private static final List<Class<? extends Command>> SETTINGS = List.of(
             UpdateSite.class,
@@ -38,7 +38,7 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
     /** Refuses commands whose effects on later ones are not known before they are executed. */
     public ChangeSettings {
         changes = List.copyOf(changes);
-        Range.require("number of changes", changes.size(), 0, MOST);
+        Range.require("number of changes", changes.size(), 0, MAX);
         for (Command change : changes) {
             if (!SETTINGS.contains(change.getClass())) {
                 throw new IllegalArgumentException(

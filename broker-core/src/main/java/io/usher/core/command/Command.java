@@ -6,8 +6,12 @@ import io.usher.core.model.broker.FeatureLevel;
 public sealed interface Command
         permits AddHost,
                 AdmitNext,
+                AdvanceRotation,
                 AssignSession,
+                ChallengeSignIn,
                 ChangeSettings,
+                CreateAcmeChallenge,
+                ConfirmRenewal,
                 CreateBinding,
                 CreateFolder,
                 CreateJoinToken,
@@ -17,6 +21,7 @@ public sealed interface Command
                 CreateResource,
                 CreateSchedule,
                 CreateSignIn,
+                DeleteAcmeChallenge,
                 DeleteBinding,
                 DeleteFolder,
                 DeleteNotificationRule,
@@ -26,6 +31,7 @@ public sealed interface Command
                 DeleteSignIn,
                 DisconnectSession,
                 EndSession,
+                EnrollSecondFactor,
                 ExpireLeases,
                 ExpireQueue,
                 FoundSite,
@@ -33,41 +39,54 @@ public sealed interface Command
                 KeepWaiting,
                 LeaveQueue,
                 MarkHostLost,
+                MoveHost,
                 PromoteBroker,
+                ProposeAuthorities,
                 RaiseFeatureLevel,
                 RecordDelivery,
                 RecordLead,
+                RecordSignInFailures,
+                RecordLogon,
                 RedeemJoinToken,
                 RedeemTicket,
                 RegisterBroker,
                 RegisterHost,
                 RemoveBroker,
                 RemoveHost,
+                RenewCertificate,
                 ReportInventory,
                 ReportLoads,
                 RequestActions,
+                ResetSecondFactors,
                 ReviewNotificationRule,
                 RevokeCertificates,
                 RevokeJoinToken,
                 RevokeRole,
                 ReviewScaling,
                 RunScheduleStep,
+                SetLogTime,
                 SetNotificationRule,
                 SignOutUser,
+                SkipRenewals,
                 StandIn,
+                StartRotation,
+                UnlockSignIn,
                 UpdateBroker,
                 UpdateFolder,
                 UpdateHost,
                 UpdatePool,
                 UpdateResource,
                 UpdateSchedule,
-                UpdateSite {
+                UpdateSignIn,
+                UpdateSecuritySettings,
+                UpdateSite,
+                VerifySecondFactor {
 
     /**
      * Whether this is a routine command of users, hosts or brokers, of which there are many a second: decisions and
      * sessions record them, and the audit trail does not. All others are changes for which a caller is accountable.
      */
-    default boolean isEveryday() {
+    default boolean isExemptFromAudit() {
         return false;
     }
 
@@ -80,8 +99,8 @@ public sealed interface Command
     }
 
     /**
-     * The least feature level of a site for this command. Releases of lower levels could not read it, or would execute
-     * it differently, so it must not be in their log.
+     * The minimum feature level of a site for this command. Releases of lower levels could not read it, or would
+     * execute it differently, so it must not be in their log.
      */
     default FeatureLevel needs() {
         return FeatureLevel.FIRST;

@@ -9,16 +9,16 @@ import java.util.Optional;
 /**
  * The context of a command in the log.
  *
- * @param position where the command stands
+ * @param position position of the command in the log
  * @param proposed time that the primary stamped; the core never lets time go backwards
  * @param request the caller's id of the request; empty for the primary's own commands, which are harmless to repeat
  * @param origin identity of the caller; empty for commands of the brokers themselves, and for routine commands
- * @param part which of the commands that are executed together, from 1; 0 for one that stands alone
+ * @param part which of the commands that are executed together, from 1; 0 for a single command
  */
 public record CommandContext(
         LogPosition position, LogTime proposed, Optional<RequestId> request, Optional<Origin> origin, int part) {
 
-    /** The context of a command that stands alone. */
+    /** The context of a single command. */
     public CommandContext(
             LogPosition position, LogTime proposed, Optional<RequestId> request, Optional<Origin> origin) {
         this(position, proposed, request, origin, 0);
@@ -38,7 +38,11 @@ public record CommandContext(
     }
 
     public CommandContext notBefore(LogTime now) {
-        return now.isAfter(proposed) ? new CommandContext(position, now, request, origin, part) : this;
+        return now.isAfter(proposed) ? at(now) : this;
+    }
+
+    public CommandContext at(LogTime time) {
+        return new CommandContext(position, time, request, origin, part);
     }
 
     /** The context of one of several commands that are executed together; each has a position of its own. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Creates a join token.
  *
  * @param secretSha256 SHA-256 of its secret, in hexadecimal
- * @param ends when it ends; a day later if it is empty
+ * @param ends expiry time; one day from now if empty
  */
 public record CreateJoinToken(JoinTokenSettings settings, String secretSha256, Optional<LogTime> ends)
         implements Command {
@@ -21,6 +21,6 @@ public record CreateJoinToken(JoinTokenSettings settings, String secretSha256, O
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
+        return settings.noPortal() ? FeatureLevel.SECURITY : FeatureLevel.THIRD;
     }
 }

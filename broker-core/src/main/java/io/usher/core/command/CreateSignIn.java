@@ -1,28 +1,60 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.ProviderAccount;
 import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInSource;
+import io.usher.core.model.security.SignInStatus;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Signs a person in. Changes nothing when the token has a sign-in already.
  *
  * @param tokenSha256 SHA-256 of the token, in hexadecimal
+ * @param browserSha256 SHA-256 of the secret by which the browser is recognized later; may be empty
+ * @param credential see {@link SignInStatus#credential}
+ * @param linkSha256 SHA-256 of the token of a link to use up; without that link nobody is signed in; empty for none
+ * @param account at the provider that has authenticated the person
  */
-public record CreateSignIn(String tokenSha256, SignInClaims claims) implements Command {
+public record CreateSignIn(
+        String tokenSha256,
+        SignInClaims claims,
+        @AddedLater(level = 4) Optional<SignInSource> source,
+        @AddedLater(level = 4) String browserSha256,
+        @AddedLater(level = 4) String credential,
+        @AddedLater(level = 4) String linkSha256,
+        @AddedLater(level = 4) Optional<ProviderAccount> account)
+        implements Command {
 
     public CreateSignIn {
         JoinToken.requireHash(tokenSha256);
         AssignSession.requireGroups(claims.groups());
+        Stream.of(browserSha256, linkSha256).filter(hash -> !hash.isEmpty()).forEach(JoinToken::requireHash);
+        SignInStatus.requireCredential(credential);
+    }
+
+    /** A sign-in with no more than feature level 3 records. */
+    public CreateSignIn(String tokenSha256, SignInClaims claims) {
+        this(tokenSha256, claims, Optional.empty(), "", "", "", Optional.empty());
     }
 
     @Override
-    public boolean isEveryday() {
+    public Command asked() {
+        return new CreateSignIn(tokenSha256, claims, Optional.empty(), browserSha256, credential, linkSha256, account);
+    }
+
+    @Override
+    public boolean isExemptFromAudit() {
         return true;
     }
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
+        return claims.host().isPresent() || !equals(new CreateSignIn(tokenSha256, claims))
+                ? FeatureLevel.LAUNCHES
+                : FeatureLevel.THIRD;
     }
 }

@@ -3,7 +3,7 @@ package io.usher.core.command;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.NotificationRuleId;
 
-/** Removes a rule of notifications, and resolves its open notification. */
+/** Removes a notification rule, and resolves its open notification. */
 public record DeleteNotificationRule(NotificationRuleId id) implements Command {
 
     @Override

@@ -15,7 +15,7 @@ public record DeleteSignIn(String tokenSha256) implements Command {
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

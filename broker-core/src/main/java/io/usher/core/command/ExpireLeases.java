@@ -17,7 +17,7 @@ public record ExpireLeases(int limit) implements Command {
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

@@ -15,7 +15,7 @@ public record ExpireQueue(int limit) implements Command {
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  *
  * @param covers the last position that the primary had applied before the agent began to measure; sessions confirmed
  *     after it do not show in the counters
- * @param custom counters of the administrator's own, sorted by name
+ * @param custom custom counters, sorted by name
  * @param startingMilliseats as in {@link Load#startingMilliseats}
  * @param processors as in {@link Load#processors}
  */
@@ -37,7 +37,7 @@ public record HostLoad(
         Load.requireProcessors(processors);
     }
 
-    /** Without counters of the administrator's own, and without fields that only later releases report. */
+    /** Without custom counters, and without fields that only later releases report. */
     public HostLoad(
             HostId host,
             HostIncarnation incarnation,

@@ -7,22 +7,23 @@ import java.util.List;
  * Confirms that the clients of these places are connected to a broker. Proposed by that broker; places that have ended
  * are skipped.
  *
- * @param ids at most {@value #MOST}
+ * @param ids at most {@value #MAX}
  */
 public record KeepWaiting(List<QueueEntryId> ids) implements Command {
 
-    /** Most places in one command, so that an entry of the log stays small. */
-    public static final int MOST = 4_096;
+    /** Maximum places in one command, so that an entry of the log stays small. */
+    public static final int MAX = 4_096;
 
     public KeepWaiting {
-        if (ids.size() > MOST) {
-            throw new IllegalArgumentException("places must be at most " + MOST + ", found " + ids.size());
+        if (ids.size() > MAX) {
+            throw new IllegalArgumentException(
+                    "number of queue entries must be at most " + MAX + ", found " + ids.size());
         }
         ids = List.copyOf(ids);
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

@@ -6,7 +6,7 @@ import io.usher.core.model.session.QueueEntryId;
 public record LeaveQueue(QueueEntryId id) implements Command {
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 }

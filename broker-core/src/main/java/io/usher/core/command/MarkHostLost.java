@@ -23,7 +23,7 @@ public record MarkHostLost(HostId host, HostIncarnation incarnation, Duration si
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

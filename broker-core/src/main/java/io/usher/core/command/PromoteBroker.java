@@ -14,7 +14,7 @@ public record PromoteBroker(BrokerId id, LeadCause leadCause) implements Command
     /** Refuses values that would otherwise fail only when the command is executed. */
     public PromoteBroker {
         if (leadCause == LeadCause.ELECTION) {
-            throw new IllegalArgumentException("an election cannot be ordered");
+            throw new IllegalArgumentException("an election is not a valid cause for a promotion");
         }
     }
 

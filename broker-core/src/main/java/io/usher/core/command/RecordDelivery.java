@@ -17,7 +17,7 @@ public record RecordDelivery(LogPosition notification, String problem) implement
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

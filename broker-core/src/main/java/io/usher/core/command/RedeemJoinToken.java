@@ -1,31 +1,38 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
 import java.util.Optional;
 
 /**
- * A newcomer joins with a token.
+ * A machine or user joins the site with a token.
  *
- * @param secretSha256 SHA-256 of the secret that the newcomer showed, in hexadecimal
+ * @param secretSha256 SHA-256 of the secret that the caller presented, in hexadecimal
  * @param joiner id of the broker or host, or name of the gateway or person
  * @param pool of a host
+ * @param keySha256 SHA-256 of its public key, in hexadecimal; without it no enrollment is recorded
  */
-public record RedeemJoinToken(LogPosition id, String secretSha256, String joiner, Optional<PoolId> pool)
+public record RedeemJoinToken(
+        LogPosition id,
+        String secretSha256,
+        String joiner,
+        Optional<PoolId> pool,
+        @AddedLater(level = 4) Optional<String> keySha256)
         implements Command {
-
-    private static final int MAX_NAME = 64;
 
     public RedeemJoinToken {
         JoinToken.requireHash(secretSha256);
-        Identifier.requireText("name of a newcomer", joiner, MAX_NAME);
+        Identifier.requireText("name of the joining machine or user", joiner, Enrollment.MAX_NAME);
+        keySha256.ifPresent(JoinToken::requireHash);
     }
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
+        return keySha256.isPresent() ? FeatureLevel.SECURITY : FeatureLevel.THIRD;
     }
 }

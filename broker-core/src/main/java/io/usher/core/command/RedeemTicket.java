@@ -17,7 +17,7 @@ public record RedeemTicket(
         implements Command {
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 }

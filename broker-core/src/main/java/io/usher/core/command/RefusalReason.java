@@ -32,12 +32,34 @@ public enum RefusalReason {
     ROLE_NOT_GRANTED,
     /** The role table would have no administrator any more. */
     LAST_ADMINISTRATOR,
+    /** The token has no sign-in, or the sign-in has ended. */
+    SIGN_IN_NOT_FOUND,
+    /** The user name is linked to another account of the provider. */
+    ACCOUNT_MISMATCH,
+    /** The user has sent too many wrong codes. */
+    SECOND_FACTOR_LOCKED,
+    /** The sign-in may not enroll a second factor. */
+    SECOND_FACTOR_ENROLLMENT_CLOSED,
     JOIN_TOKEN_NOT_FOUND,
     /** There is no join token with this id and secret. */
     JOIN_TOKEN_WRONG,
     JOIN_TOKEN_EXPIRED,
     /** The join token was used as often as allowed. */
     JOIN_TOKEN_USED,
+    /** A host or gateway with another key has the name. */
+    NAME_IN_USE,
+    /** A broker with another key has the id. */
+    BROKER_ID_IN_USE,
+    /** The presented certificate was revoked. */
+    CERTIFICATE_REVOKED,
+    /** The key is not the one with which its holder joined. */
+    KEY_NOT_ENROLLED,
+    /** The login of the person is too old to be renewed. */
+    LOGIN_EXPIRED,
+    /** The site's CA is being rotated. */
+    ROTATION_IN_PROGRESS,
+    /** No rotation of the site's CA is in the phase that the command is for. */
+    ROTATION_IN_OTHER_PHASE,
     /** The broker is disabled. */
     BROKER_DISABLED,
     /** The broker is a standby. */
@@ -56,6 +78,8 @@ public enum RefusalReason {
     COMMAND_LINE_MISSING,
     /** The resource is in maintenance. */
     RESOURCE_IN_MAINTENANCE,
+    /** The resource blocks transfers that the caller does not. */
+    BROWSER_REQUIRED,
     /** A filtering rule keeps the user or the client out. */
     ACCESS_DENIED,
     FOLDER_EXISTS,

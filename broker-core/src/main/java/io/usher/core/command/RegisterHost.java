@@ -70,7 +70,7 @@ public record RegisterHost(
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

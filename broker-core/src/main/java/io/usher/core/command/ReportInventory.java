@@ -25,7 +25,7 @@ public record ReportInventory(
         List<ActionReport> reports)
         implements Command {
 
-    /** Most sessions that one host may report. */
+    /** Maximum sessions that one host may report. */
     public static final int MAX_ENTRIES = 4096;
 
     public ReportInventory {
@@ -35,15 +35,15 @@ public record ReportInventory(
                     "an inventory must have at most " + MAX_ENTRIES + " entries, found " + entries.size());
         }
         if (entries.stream().map(InventoryEntry::key).distinct().count() != entries.size()) {
-            throw new IllegalArgumentException("each key of an inventory must stand once, found one twice");
+            throw new IllegalArgumentException("an inventory must not contain duplicate keys");
         }
         reports = List.copyOf(reports);
         if (reports.size() > MAX_ENTRIES) {
             throw new IllegalArgumentException(
-                    "an inventory must tell of at most " + MAX_ENTRIES + " actions, found " + reports.size());
+                    "an inventory must report at most " + MAX_ENTRIES + " actions, found " + reports.size());
         }
         if (reports.stream().map(ActionReport::action).distinct().count() != reports.size()) {
-            throw new IllegalArgumentException("each action of an inventory must stand once, found one twice");
+            throw new IllegalArgumentException("an inventory must not contain duplicate actions");
         }
         if (epoch < 1) {
             throw new IllegalArgumentException("epoch must be at least 1, found " + epoch);
@@ -71,7 +71,7 @@ public record ReportInventory(
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

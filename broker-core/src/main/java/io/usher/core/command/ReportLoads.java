@@ -33,7 +33,7 @@ public record ReportLoads(List<HostLoad> loads) implements Command {
     }
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

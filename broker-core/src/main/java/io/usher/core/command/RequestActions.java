@@ -14,7 +14,7 @@ public record RequestActions(ActionTarget target, ActionOrder order) implements 
     public RequestActions {
         boolean ofSession = target.session().isPresent() || target.user().isPresent();
         if (order.kind() == ActionKind.REBOOT && ofSession) {
-            throw new IllegalArgumentException("hosts are started again by host or pool, found " + target + " instead");
+            throw new IllegalArgumentException("a restart must target a host or a pool, found " + target + " instead");
         }
     }
 }

@@ -10,7 +10,7 @@ import io.usher.core.model.notification.NotificationRuleId;
 public record ReviewNotificationRule(NotificationRuleId id) implements Command {
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

@@ -7,7 +7,7 @@ package io.usher.core.command;
 public record ReviewScaling() implements Command {
 
     @Override
-    public boolean isEveryday() {
+    public boolean isExemptFromAudit() {
         return true;
     }
 

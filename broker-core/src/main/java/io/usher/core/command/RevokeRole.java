@@ -9,6 +9,6 @@ public record RevokeRole(IdentityPattern identity, Role role) implements Command
 
     @Override
     public FeatureLevel needs() {
-        return role == Role.PORTAL ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+        return role.needs();
     }
 }

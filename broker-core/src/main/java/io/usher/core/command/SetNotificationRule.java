@@ -5,7 +5,7 @@ import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.model.notification.NotificationRuleId;
 
-/** Creates or replaces a rule of notifications; with another condition it starts afresh. */
+/** Creates or replaces a notification rule; with another condition it starts afresh. */
 public record SetNotificationRule(NotificationRuleId id, NotificationCondition condition) implements Command {
 
     @Override

@@ -58,7 +58,7 @@ final class ActionCancellation {
         withdraw(action);
     }
 
-    /** A host that a schedule has closed until its restart, and that did not restart, would stay closed for good. */
+    /** A host that a schedule has closed until its restart, and that did not restart, would stay closed permanently. */
     private void openUnlessRestarted(Action action) {
         if (action.kind() == ActionKind.REBOOT) {
             latest(action.host())

@@ -4,6 +4,8 @@ import io.usher.core.command.Answer.ActionsRequested;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RequestActions;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.SessionChanged;
@@ -40,10 +42,10 @@ final class ActionDecider {
     static final CommandTable<ActionDecider> COMMANDS =
             CommandTable.of(ActionDecider::new).on(RequestActions.class, ActionDecider::request);
 
-    /** Actions of one command; the rest comes with the next. */
-    static final int MOST_AT_ONCE = 4_000;
+    /** Maximum actions per command; the next command handles the rest. */
+    static final int MAX_AT_ONCE = 4_000;
 
-    private static final String TOLD_LATER = "its host is lost and is told when it is back";
+    private static final String HOST_LOST_NOTE = "its host is lost and is told when it is back";
 
     private final BrokerView view;
     private final CommandContext context;
@@ -97,7 +99,7 @@ final class ActionDecider {
             }
             if (!isPossible(session, command.order().kind())) {
                 skipped++;
-            } else if (names.size() == MOST_AT_ONCE || !hasRoom(session.host())) {
+            } else if (names.size() == MAX_AT_ONCE || !hasRoom(session.host())) {
                 left++;
             } else {
                 orderOneOfMany(session, command.order());
@@ -116,7 +118,7 @@ final class ActionDecider {
             boolean inPool = command.target().pool().map(host.pool()::equals).orElse(true);
             if (!inPool || !mayReboot(host)) {
                 skipped++;
-            } else if (names.size() == MOST_AT_ONCE || !hasRoom(host.id())) {
+            } else if (names.size() == MAX_AT_ONCE || !hasRoom(host.id())) {
                 left++;
             } else {
                 reboot(host, command.order());
@@ -187,7 +189,7 @@ final class ActionDecider {
     /** Orders an action, and records it. */
     private Session order(Session session, ActionOrder order, LogPosition name) {
         if (order.kind().endsSession() && session.state() == SessionState.LOST) {
-            Session ended = SessionDecider.endedUntold(session, EndReason.ENDED_ON_REQUEST, context);
+            Session ended = session.endedUnconfirmed(EndReason.ENDED_ON_REQUEST, context.now(), context.position());
             events.add(new SessionChanged(ended, SessionChange.ENDED));
             note(new ActionId(name), session, order, ActionState.DONE);
             return ended;
@@ -226,7 +228,7 @@ final class ActionDecider {
     }
 
     private void note(ActionId id, Session session, ActionOrder order, ActionState state) {
-        String reason = state == ActionState.DONE ? TOLD_LATER : "";
+        String reason = state == ActionState.DONE ? HOST_LOST_NOTE : "";
         events.add(new ActionChanged(new Action(
                 id,
                 session.host(),

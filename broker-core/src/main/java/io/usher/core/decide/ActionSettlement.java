@@ -1,6 +1,7 @@
 package io.usher.core.decide;
 
 import io.usher.core.command.CommandContext;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.HostChanged;

@@ -5,6 +5,9 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateBinding;
 import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Refusals;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.BindingRemoved;
@@ -23,7 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Rules of dedicated hosts, except the binding by first use. */
-public final class BindingDecider {
+final class BindingDecider {
 
     static final CommandTable<BindingDecider> COMMANDS = CommandTable.of(BindingDecider::new)
             .on(CreateBinding.class, BindingDecider::create)
@@ -32,7 +35,7 @@ public final class BindingDecider {
     private final BrokerView view;
     private final CommandContext context;
 
-    public BindingDecider(BrokerView view, CommandContext context) {
+    BindingDecider(BrokerView view, CommandContext context) {
         this.view = view;
         this.context = context;
     }
@@ -69,7 +72,7 @@ public final class BindingDecider {
                     other.get().owner());
         }
         if (view.bindings().all().size() >= Limits.BINDINGS) {
-            return full();
+            return Refusals.tooManyBindings();
         }
         HostBinding binding =
                 new HostBinding(command.host(), command.pool(), command.owner(), context.now(), context.position());
@@ -96,7 +99,7 @@ public final class BindingDecider {
      * Hosts that were bound by assignments that are over now, without an arrival: they were never used, and their users
      * are free to go elsewhere. Where the user has another session the host stays bound.
      */
-    public List<Event> release(List<Session> over) {
+    List<Event> release(List<Session> over) {
         if (!view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)) {
             return List.of();
         }
@@ -104,16 +107,12 @@ public final class BindingDecider {
         return over.stream()
                 .flatMap(session -> view.bindings().find(session.host()).stream()
                         .filter(binding -> binding.changed().equals(session.created()))
-                        // A session that awaits its user once more, after an arrival, has begun to wait later.
+                        // A session that is pending again after an arrival has a later start of its wait.
                         .filter(binding ->
                                 binding.used().equals(session.status().since())))
                 .filter(binding ->
                         view.sessionsOn(binding.host()).stream().allMatch(session -> ended.contains(session.id())))
                 .<Event>map(binding -> new BindingRemoved(binding.host()))
                 .toList();
-    }
-
-    public static Ruling full() {
-        return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "bindings", "bound", Limits.BINDINGS);
     }
 }

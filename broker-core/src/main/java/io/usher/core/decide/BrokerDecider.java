@@ -9,6 +9,8 @@ import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RemoveBroker;
 import io.usher.core.command.StandIn;
 import io.usher.core.command.UpdateBroker;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.BrokerChange;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.BrokerChanged;
@@ -26,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules of the brokers themselves. Elections decide which one leads; the log only records it. */
+/** Decides commands about brokers. Elections choose the primary; the log only records the result. */
 final class BrokerDecider {
 
     static final CommandTable<BrokerDecider> COMMANDS = CommandTable.of(BrokerDecider::new)
@@ -163,8 +165,8 @@ final class BrokerDecider {
     }
 
     /**
-     * Terms rise; one that is not above the latest was recorded before. A repeated record means that the broker still
-     * leads.
+     * Terms only increase, so a term at or below the latest is already recorded. A repeated record means that the
+     * broker still leads.
      */
     private Ruling record(RecordLead command) {
         Optional<BrokerProfile> known = member(command.id());

@@ -3,9 +3,14 @@ package io.usher.core.decide;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.CommandTable.Handler;
 import io.usher.core.decide.assignment.AssignmentDecider;
 import io.usher.core.decide.assignment.QueueDecider;
+import io.usher.core.decide.authority.RotationDecider;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.CommandTable.Handler;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.RenewalDecider;
+import io.usher.core.decide.factor.SecondFactorDecider;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import java.util.Objects;
@@ -17,6 +22,7 @@ import java.util.stream.Stream;
 public final class Deciders {
 
     private static final SortedMap<String, Handler> HANDLERS = byCommand(
+            AcmeDecider.COMMANDS,
             ActionDecider.COMMANDS,
             AssignmentDecider.COMMANDS,
             BindingDecider.COMMANDS,
@@ -32,10 +38,13 @@ public final class Deciders {
             PoolDecider.COMMANDS,
             QueueDecider.COMMANDS,
             RegistrationDecider.COMMANDS,
+            RenewalDecider.COMMANDS,
             ResourceDecider.COMMANDS,
             RoleDecider.COMMANDS,
+            RotationDecider.COMMANDS,
             ScalingDecider.COMMANDS,
             ScheduleDecider.COMMANDS,
+            SecondFactorDecider.COMMANDS,
             SessionDecider.COMMANDS,
             SettingsDraft.COMMANDS,
             SignInDecider.COMMANDS,

@@ -1,6 +1,7 @@
 package io.usher.core.decide;
 
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.model.LogPosition;
 import java.util.Optional;
 

@@ -4,10 +4,15 @@ import io.usher.core.command.AddHost;
 import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.MoveHost;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.UpdateHost;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.EnrolledPool;
 import io.usher.core.event.Event;
+import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.HostRemoved;
 import io.usher.core.event.Event.SessionChanged;
@@ -37,6 +42,7 @@ final class HostDecider {
     static final CommandTable<HostDecider> COMMANDS = CommandTable.of(HostDecider::new)
             .on(AddHost.class, HostDecider::add)
             .on(MarkHostLost.class, HostDecider::markLost)
+            .on(MoveHost.class, HostDecider::move)
             .on(RemoveHost.class, HostDecider::remove)
             .on(UpdateHost.class, HostDecider::update);
 
@@ -50,7 +56,7 @@ final class HostDecider {
         this.context = context;
     }
 
-    /** The host is lost until a gateway speaks for it. */
+    /** The host is lost until a gateway reports it as reachable. */
     private Ruling add(AddHost command) {
         if (view.pool(command.pool()).isEmpty()) {
             return PoolDecider.notFound(command.pool());
@@ -101,18 +107,48 @@ final class HostDecider {
         if (host.get().isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
         }
+        return new EnrolledPool(view, context.now(), command.id()).removing(host.get(), removal(command.id()));
+    }
+
+    /** Pools count their hosts and sessions, so the host is removed from one and added to the other. */
+    private Ruling move(MoveHost command) {
+        if (view.pool(command.pool()).isEmpty()) {
+            return PoolDecider.notFound(command.pool());
+        }
+        EnrolledPool enrolled = new EnrolledPool(view, context.now(), command.id());
+        Optional<Host> found = view.host(command.id());
+        if (found.isEmpty()) {
+            return enrolled.pool().isPresent() ? enrolled.moving(command.pool(), List.of()) : notFound(command.id());
+        }
+        Host host = found.get();
+        if (host.pool().equals(command.pool())) {
+            return Ruling.done();
+        }
+        if (host.isUp()) {
+            return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
+        }
+        List<Event> events = removal(host.id());
+        view.bindings().find(host.id()).ifPresent(binding -> events.add(new BindingRemoved(host.id())));
+        Host moved = new Host(
+                host.id(), command.pool(), host.settings(), host.registration(), host.status(), context.position());
+        events.add(new HostChanged(moved, HostChange.CREATED));
+        return enrolled.moving(command.pool(), events);
+    }
+
+    private List<Event> removal(HostId id) {
         List<Event> events = new ArrayList<>();
-        for (Session session : view.sessionsOn(command.id())) {
+        for (Session session : view.sessionsOn(id)) {
             events.add(new SessionChanged(endedWithHost(session), SessionChange.ENDED));
         }
-        events.add(new HostRemoved(command.id()));
-        return Ruling.done(events.toArray(Event[]::new));
+        events.addAll(HostSignIns.endByRemoval(view, id));
+        events.add(new HostRemoved(id));
+        return events;
     }
 
     /** The host may still run the session, and receives the order to end it if it ever comes back. */
     private Session endedWithHost(Session session) {
         return view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                ? SessionDecider.endedUntold(session, EndReason.HOST_REMOVED, context)
+                ? session.endedUnconfirmed(EndReason.HOST_REMOVED, context.now(), context.position())
                 : session.with(session.status().ended(EndReason.HOST_REMOVED, context.now()), context.position());
     }
 
@@ -155,6 +191,7 @@ final class HostDecider {
             Session changed = session.with(session.status().in(SessionState.LOST, context.now()), context.position());
             events.add(new SessionChanged(changed, SessionChange.LOST));
         }
+        events.addAll(HostSignIns.endByLoss(view, host));
         return events;
     }
 

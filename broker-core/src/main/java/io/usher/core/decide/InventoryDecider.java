@@ -7,7 +7,8 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReportInventory;
-import io.usher.core.decide.assignment.FailedArrivals;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.HostChanged;
@@ -46,8 +47,8 @@ final class InventoryDecider {
     static final CommandTable<InventoryDecider> COMMANDS =
             CommandTable.of(InventoryDecider::new).on(ReportInventory.class, InventoryDecider::report);
 
-    /** Messages in one answer; the rest comes with the next. */
-    private static final int MOST_MESSAGES = 256;
+    /** Maximum messages per answer; the next answer carries the rest. */
+    private static final int MAX_MESSAGES = 256;
 
     private static final Comparator<Order> BY_REQUEST = Comparator.<Order, LogPosition>comparing(
                     order -> order.action().requested())
@@ -81,12 +82,12 @@ final class InventoryDecider {
         InventoryChanges changes = new InventoryChanges(view, context, host);
         SortedMap<SessionId, Session> after = new TreeMap<>();
         SortedMap<String, Binding> bindings = new TreeMap<>();
-        int strangers = 0;
+        int adoptedCount = 0;
         for (InventoryEntry entry : command.entries()) {
             Optional<Session> known = match.sessionOf(entry);
             Session session = known.isPresent()
                     ? changes.observed(known.get(), entry, command.ordersDone(), events)
-                    : changes.adopted(context.position().derived(++strangers), entry, events);
+                    : changes.adopted(context.position().derived(++adoptedCount), entry, events);
             after.put(session.id(), session);
             bindings.put(entry.key(), new Binding(entry.key(), session.id()));
         }
@@ -148,7 +149,7 @@ final class InventoryDecider {
         return view.pendingActionsOn(host.id()).stream()
                 .filter(action -> !action.kind().changesSession() && !settled.contains(action.id()))
                 .filter(action -> action.session().isEmpty() || hasReader(action, after))
-                .limit(MOST_MESSAGES)
+                .limit(MAX_MESSAGES)
                 .map(action -> new Order(
                         action.session(),
                         keyOf(action, after),

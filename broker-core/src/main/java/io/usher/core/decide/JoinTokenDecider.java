@@ -4,8 +4,13 @@ import io.usher.core.command.Answer.JoinTokenAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.RedeemJoinToken;
+import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RevokeJoinToken;
+import io.usher.core.decide.authority.RotationDecider;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.Joining;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.JoinTokenChanged;
 import io.usher.core.event.Event.JoinTokenRemoved;
@@ -29,11 +34,11 @@ final class JoinTokenDecider {
             .on(RevokeJoinToken.class, JoinTokenDecider::revoke);
 
     /** Long enough for a team to set up its machines. */
-    private static final Duration USUAL_LIFE = Duration.ofDays(1);
+    private static final Duration DEFAULT_LIFETIME = Duration.ofDays(1);
     /** Longer ones would be passwords. */
     private static final Duration LONGEST_LIFE = Duration.ofDays(30);
 
-    /** So that those who come late learn that they do. */
+    /** Expired tokens are kept this long, so that late callers learn that the token has expired. */
     private static final Duration KEPT_AFTER_END = Duration.ofDays(7);
 
     private final BrokerView view;
@@ -45,6 +50,9 @@ final class JoinTokenDecider {
     }
 
     private Ruling create(CreateJoinToken command) {
+        if (!RotationDecider.allowsToken(view, command.settings().purpose())) {
+            return Ruling.refuse(RefusalReason.ROTATION_IN_PROGRESS);
+        }
         Optional<PoolId> unknown =
                 command.settings().pool().filter(pool -> view.pool(pool).isEmpty());
         if (unknown.isPresent()) {
@@ -55,7 +63,7 @@ final class JoinTokenDecider {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "join tokens", "bound", Limits.JOIN_TOKENS);
         }
         LogTime latest = context.now().plus(LONGEST_LIFE);
-        LogTime ends = command.ends().orElse(context.now().plus(USUAL_LIFE));
+        LogTime ends = command.ends().orElse(context.now().plus(DEFAULT_LIFETIME));
         JoinToken token = new JoinToken(
                 context.position(),
                 command.settings(),
@@ -69,7 +77,7 @@ final class JoinTokenDecider {
         return new Ruling(new JoinTokenAnswer(token), events);
     }
 
-    /** Tokens that ended long ago; where there is no room, all that have ended. */
+    /** Tokens that expired long ago; all expired tokens if the table is full. */
     private List<JoinTokenRemoved> forgotten() {
         boolean isFull = view.security().joinTokens().size() >= Limits.JOIN_TOKENS;
         return view.security().joinTokens().stream()
@@ -86,7 +94,7 @@ final class JoinTokenDecider {
                 : Ruling.refuse(RefusalReason.JOIN_TOKEN_NOT_FOUND, "token", command.id());
     }
 
-    /** Only a newcomer who knows the secret learns more than that it does not fit. */
+    /** Only a caller that knows the secret learns why the token is refused. */
     private Ruling redeem(RedeemJoinToken command) {
         Optional<JoinToken> known =
                 view.security().joinToken(command.id()).filter(token -> token.isSecret(command.secretSha256()));
@@ -97,7 +105,11 @@ final class JoinTokenDecider {
         if (token.isOver(context.now())) {
             return Ruling.refuse(RefusalReason.JOIN_TOKEN_EXPIRED, "token", token.id());
         }
-        if (token.isUsedUp()) {
+        Optional<Joining> joining = command.keySha256()
+                .map(key -> new Joining(view, context.now(), token.settings().purpose(), command.joiner(), key));
+        boolean isRepeated = token.joined().contains(command.joiner())
+                && joining.filter(same -> same.isRepeated(command.pool())).isPresent();
+        if (token.isUsedUp() && !isRepeated) {
             return Ruling.refuse(
                     RefusalReason.JOIN_TOKEN_USED,
                     "token",
@@ -107,11 +119,13 @@ final class JoinTokenDecider {
         }
         return refusal(token, command).orElseGet(() -> {
             JoinToken used = token.usedBy(command.joiner());
-            return Ruling.answer(new JoinTokenAnswer(used), new JoinTokenChanged(used));
+            Ruling ruling = joining.map(named -> named.decide(command.pool()))
+                    .orElseGet(() -> Ruling.answer(new JoinTokenAnswer(used)));
+            return isRepeated || ruling.reply() instanceof Refusal ? ruling : ruling.with(new JoinTokenChanged(used));
         });
     }
 
-    /** Tells a newcomer at once what would keep it out later. */
+    /** Refuses at join time what would make the registration fail later. */
     private Optional<Ruling> refusal(JoinToken token, RedeemJoinToken command) {
         String joiner = command.joiner();
         if (token.settings().purpose() == JoinPurpose.BROKER) {

@@ -3,6 +3,8 @@ package io.usher.core.decide;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.ReportLoads;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.SeatCostLearned;

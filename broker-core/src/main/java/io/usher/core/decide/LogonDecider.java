@@ -6,6 +6,8 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.ControlHostLogons;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;

@@ -7,6 +7,8 @@ import io.usher.core.command.RecordDelivery;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.command.SetNotificationRule;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.NotificationChanged;
 import io.usher.core.event.Event.NotificationRuleChanged;
@@ -31,7 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Rules of notifications. A notification is raised when its measure has been above the threshold for the hold time, and
+ * Decides notifications. A notification is raised when its measure has been above the threshold for the hold time, and
  * resolved when the measure has been below it for as long, at least a minute. Both are sent once.
  */
 public final class NotificationDecider {
@@ -164,16 +166,16 @@ public final class NotificationDecider {
         return view.notifications()
                 .find(command.notification())
                 .filter(Notification::isPending)
-                .map(told -> Ruling.done(new NotificationChanged(
-                        told.with(told.delivery().tried(state(told, command), command.problem())))))
+                .map(sent -> Ruling.done(new NotificationChanged(
+                        sent.with(sent.delivery().tried(state(sent, command), command.problem())))))
                 .orElse(Ruling.done());
     }
 
-    private DeliveryState state(Notification told, RecordDelivery command) {
+    private DeliveryState state(Notification sent, RecordDelivery command) {
         if (command.problem().isEmpty()) {
             return DeliveryState.DELIVERED;
         }
-        return told.time().plus(NEWS).isAfter(now) ? DeliveryState.PENDING : DeliveryState.GIVEN_UP;
+        return sent.time().plus(NEWS).isAfter(now) ? DeliveryState.PENDING : DeliveryState.GIVEN_UP;
     }
 
     private int measure(NotificationCondition condition) {

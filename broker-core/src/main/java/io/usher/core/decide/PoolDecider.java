@@ -6,6 +6,8 @@ import io.usher.core.command.CreatePool;
 import io.usher.core.command.DeletePool;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdatePool;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.PoolChanged;
 import io.usher.core.event.Event.PoolDeleted;
 import io.usher.core.model.pool.Pool;

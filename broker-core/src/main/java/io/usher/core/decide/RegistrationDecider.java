@@ -4,6 +4,9 @@ import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RegisterHost;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.EnrolledPool;
 import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
@@ -13,6 +16,7 @@ import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.Registration;
+import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.Optional;
@@ -45,14 +49,7 @@ final class RegistrationDecider {
         }
         Host host = found.get();
         if (!host.pool().equals(command.pool())) {
-            return Ruling.refuse(
-                    RefusalReason.HOST_IN_OTHER_POOL,
-                    "host",
-                    host.id(),
-                    "expected",
-                    host.pool(),
-                    "found",
-                    command.pool());
+            return inOtherPool(command, host.pool());
         }
         if (command.isInForce(host)) {
             return Ruling.answer(new HostAnswer(host));
@@ -61,7 +58,18 @@ final class RegistrationDecider {
         return sameLife ? move(host, command) : renew(host, command);
     }
 
+    private static Ruling inOtherPool(RegisterHost command, PoolId pool) {
+        return Ruling.refuse(
+                RefusalReason.HOST_IN_OTHER_POOL, "host", command.id(), "expected", pool, "found", command.pool());
+    }
+
     private Ruling create(RegisterHost command) {
+        Optional<PoolId> enrolled = new EnrolledPool(view, context.now(), command.id()).pool();
+        if (view.securitySettings().strict()
+                && enrolled.isPresent()
+                && !enrolled.get().equals(command.pool())) {
+            return inOtherPool(command, enrolled.get());
+        }
         if (view.hosts().size() >= Limits.HOSTS) {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "hosts", "bound", Limits.HOSTS);
         }

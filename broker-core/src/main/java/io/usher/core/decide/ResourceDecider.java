@@ -5,10 +5,12 @@ import io.usher.core.command.Answer.ResourceAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.DeleteResource;
-import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdateResource;
 import io.usher.core.decide.assignment.QueueExit;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Refusals;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.event.Event.ResourceChanged;
@@ -27,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Rules of published resources. */
-public final class ResourceDecider {
+final class ResourceDecider {
 
     static final CommandTable<ResourceDecider> COMMANDS = CommandTable.of(ResourceDecider::new)
             .on(CreateResource.class, ResourceDecider::create)
@@ -55,7 +57,7 @@ public final class ResourceDecider {
     private Ruling update(UpdateResource command) {
         Optional<Resource> resource = view.resource(command.id());
         if (resource.isEmpty()) {
-            return new Ruling(notFound(command.id()), List.of());
+            return new Ruling(Refusals.resourceNotFound(command.id()), List.of());
         }
         return Etag.refuseUnless(command.expected(), resource.get().changed())
                 .orElseGet(() -> changed(command.id(), resource.get().kind(), command.settings()));
@@ -63,19 +65,15 @@ public final class ResourceDecider {
 
     private Ruling delete(DeleteResource command) {
         if (view.resource(command.id()).isEmpty()) {
-            return new Ruling(notFound(command.id()), List.of());
+            return new Ruling(Refusals.resourceNotFound(command.id()), List.of());
         }
         List<QueueLeft> waiting = new ArrayList<>();
         for (QueueEntry entry : view.queueEntriesFor(command.id())) {
-            waiting.add(new QueueLeft(entry, context.now(), notFound(command.id())));
+            waiting.add(new QueueLeft(entry, context.now(), Refusals.resourceNotFound(command.id())));
         }
         List<Event> events = new ArrayList<>(QueueExit.of(view, waiting));
         events.add(new ResourceDeleted(command.id()));
         return new Ruling(new Done(), events);
-    }
-
-    public static Refusal notFound(ResourceId id) {
-        return Refusal.of(RefusalReason.RESOURCE_NOT_FOUND, "resource", id);
     }
 
     private Ruling changed(ResourceId id, ResourceKind kind, ResourceSettings settings) {

@@ -1,12 +1,15 @@
 package io.usher.core.decide;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.RoleAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.GrantRole;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
-import io.usher.core.event.Event.CertificatesRevoked;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.Revocation;
 import io.usher.core.event.Event.RoleGranted;
 import io.usher.core.event.Event.RoleRevoked;
 import io.usher.core.model.security.IdentityPattern;
@@ -49,7 +52,7 @@ final class RoleDecider {
     }
 
     private Ruling revoke(RevokeCertificates command) {
-        RevokedHolder holder = new RevokedHolder(command.name(), command.unit(), context.now());
+        RevokedHolder holder = Revocation.of(view, context.now(), command);
         return view.roles().revoking(holder).revoked().size() > Limits.REVOKED_HOLDERS
                 ? Ruling.refuse(
                         RefusalReason.TOO_MANY,
@@ -57,7 +60,8 @@ final class RoleDecider {
                         "holders of revoked certificates",
                         "bound",
                         Limits.REVOKED_HOLDERS)
-                : Ruling.done(new CertificatesRevoked(holder));
+                : Revocation.adding(
+                        view, holder, new Ruling(new Answer.Done(), HostSignIns.endByRevocation(view, holder)));
     }
 
     /** Without an administrator the table could be repaired only with access to a broker's files. */

@@ -2,6 +2,8 @@ package io.usher.core.decide;
 
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.ReviewScaling;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ScalingAdvised;
 import io.usher.core.event.Event.ScalingEased;
@@ -50,7 +52,7 @@ public final class ScalingDecider {
          * The same, by the rounded percentage in the advice. Without a host there is no seat, so at least one is
          * needed.
          */
-        long hostsToldBelow(int percent) {
+        long hostsReportingBelow(int percent) {
             long atMost = Math.max(1, percent - 1L);
             return hosts == 0 ? 1 : Math.max(1, ceil(PERCENT * taken * hosts, atMost * Math.max(1, seats)));
         }
@@ -96,7 +98,7 @@ public final class ScalingDecider {
         Optional<PoolScaling> before = view.scaling(pool.id());
         Workload workload = policy.isOn() ? workload(pool) : new Workload(0, 0, 0);
         long needed = isRevised()
-                ? workload.hostsToldBelow(policy.scaleUpPercent())
+                ? workload.hostsReportingBelow(policy.scaleUpPercent())
                 : workload.hostsBelow(policy.scaleUpPercent());
         Optional<ScalingDirection> direction = policy.isOn()
                 ? direction(policy, workload, needed).filter(known -> !isKept(pool, known))

@@ -8,7 +8,7 @@ import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
 
-/** Computes from when on a new or changed schedule starts. */
+/** Computes the earliest start of a new or changed schedule. */
 final class ScheduleBeginning {
 
     private final BrokerView view;
@@ -32,8 +32,8 @@ final class ScheduleBeginning {
     }
 
     /**
-     * An occurrence that has begun is not repeated, and one whose first step was not due yet still comes. One of which
-     * only a step before its start was done comes, too: a second message is better than missing maintenance.
+     * An occurrence that has begun is not repeated, and one whose first step was not due yet still comes. So does one
+     * that has only run a step before its start: a second message is better than missing maintenance.
      */
     private LogTime beginsAfter(Schedule before, ScheduleSettings settings) {
         LogTime latest = before.progress().occurrence();

@@ -7,6 +7,8 @@ import io.usher.core.command.DeleteSchedule;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.UpdateSchedule;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ScheduleChanged;
 import io.usher.core.event.Event.ScheduleDeleted;
@@ -46,11 +48,11 @@ final class ScheduleDecider {
             .on(RunScheduleStep.class, ScheduleDecider::run)
             .on(UpdateSchedule.class, ScheduleDecider::update);
 
-    /** Sessions that one command ends in a site of the first level; in others {@link ActionDecider#MOST_AT_ONCE}. */
-    private static final int MOST_ENDED_AT_FIRST_LEVEL = 5_000;
+    /** Sessions that one command ends at feature level 1; at higher levels {@link ActionDecider#MAX_AT_ONCE}. */
+    private static final int MAX_ENDED_AT_FIRST_LEVEL = 5_000;
 
     /** How late a step may disturb users: last night's maintenance must not run in the morning. */
-    private static final Duration MOST_DELAY = Duration.ofMinutes(15);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(15);
 
     private static final List<ScheduleAction> ENDING =
             List.of(ScheduleAction.LOG_OFF, ScheduleAction.RESET, ScheduleAction.REBOOT);
@@ -192,7 +194,7 @@ final class ScheduleDecider {
         boolean isDisturbing = step.action() == ScheduleAction.MESSAGE || ENDING.contains(step.action());
         return view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
                 && schedule.isUnderWay()
-                && context.now().isAfter(last.max(schedule.begins()).plus(MOST_DELAY))
+                && context.now().isAfter(last.max(schedule.begins()).plus(MAX_DELAY))
                 && isDisturbing
                 && !isOpenedByRestart(steps);
     }
@@ -292,9 +294,9 @@ final class ScheduleDecider {
         }
         List<Event> orders = sessions(schedule)
                 .flatMap(session -> SessionDecider.end(session, kind, context).stream())
-                .limit(MOST_ENDED_AT_FIRST_LEVEL)
+                .limit(MAX_ENDED_AT_FIRST_LEVEL)
                 .toList();
-        return changed(schedule.with(orders.size() == MOST_ENDED_AT_FIRST_LEVEL ? unfinished(done, "") : done), orders);
+        return changed(schedule.with(orders.size() == MAX_ENDED_AT_FIRST_LEVEL ? unfinished(done, "") : done), orders);
     }
 
     /**
@@ -305,20 +307,20 @@ final class ScheduleDecider {
         ActionDecider actions = new ActionDecider(view, context);
         List<Session> there = sessions(schedule)
                 .filter(session -> ActionDecider.isPossible(session, kind))
-                .limit(ActionDecider.MOST_AT_ONCE)
+                .limit(ActionDecider.MAX_AT_ONCE)
                 .toList();
         List<Event> unnoted = new ArrayList<>();
         for (Session session : there) {
             if (session.state() == SessionState.LOST || actions.hasRoom(session.host())) {
                 actions.orderOneOfMany(session, ActionOrder.of(kind));
             } else {
-                // Actions are named from 1 up, and both together are fewer than there are names.
+                // Action ids count up from 1, and the two ranges together fit into the available ids.
                 LogPosition name = context.position().derived(LogPosition.MAX_COMMANDS - unnoted.size());
                 SessionDecider.end(session, new SessionAction(kind, name), context)
                         .ifPresent(unnoted::add);
             }
         }
-        boolean isFull = there.size() == ActionDecider.MOST_AT_ONCE;
+        boolean isFull = there.size() == ActionDecider.MAX_AT_ONCE;
         return changed(
                 schedule.with(isFull ? unfinished(done, "") : done),
                 Stream.concat(actions.events().stream(), unnoted.stream()).toList());
@@ -336,12 +338,12 @@ final class ScheduleDecider {
                 .filter(session ->
                         reached.map(id -> session.id().compareTo(id) > 0).orElse(true))
                 .sorted(Comparator.comparing(Session::id))
-                .limit(ActionDecider.MOST_AT_ONCE)
+                .limit(ActionDecider.MAX_AT_ONCE)
                 .toList();
         readers.stream()
                 .filter(session -> actions.hasRoom(session.host()))
                 .forEach(session -> actions.orderOneOfMany(session, order));
-        boolean isFull = readers.size() == ActionDecider.MOST_AT_ONCE;
+        boolean isFull = readers.size() == ActionDecider.MAX_AT_ONCE;
         ScheduleProgress next =
                 isFull ? unfinished(done, readers.get(readers.size() - 1).id().toString()) : done;
         return changed(schedule.with(next), actions.events());
@@ -353,7 +355,7 @@ final class ScheduleDecider {
         String reached = schedule.progress().reached();
         List<Host> hosts = view.hostsOf(schedule.settings().pool()).stream()
                 .filter(host -> host.id().value().compareTo(reached) > 0)
-                .limit(ActionDecider.MOST_AT_ONCE)
+                .limit(ActionDecider.MAX_AT_ONCE)
                 .toList();
         List<Host> unasked = new ArrayList<>();
         for (Host host : hosts) {
@@ -363,7 +365,7 @@ final class ScheduleDecider {
                 unasked.add(host);
             }
         }
-        boolean isFull = hosts.size() == ActionDecider.MOST_AT_ONCE;
+        boolean isFull = hosts.size() == ActionDecider.MAX_AT_ONCE;
         ScheduleProgress next =
                 isFull ? unfinished(done, hosts.get(hosts.size() - 1).id().value()) : done;
         // These hosts cannot be restarted, and would wait for it.

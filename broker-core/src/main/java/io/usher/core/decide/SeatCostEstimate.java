@@ -17,18 +17,17 @@ import java.util.function.ToLongFunction;
 
 /**
  * Estimates the cost of a session in a pool: the additional load of its hosts over their load without sessions, divided
- * by the sessions at work. Without sessions at work, an even share of the whole pool is assumed: the capacity of all
+ * by the active sessions. Without active sessions, an even share of the whole pool is assumed: the capacity of all
  * hosts, divided by all seats. Saturated counters are ignored; where all are saturated, the estimate stays.
  */
 final class SeatCostEstimate {
 
     /** Weight of the even share, in sessions, so that the first busy session does not count for all. */
     private static final long MILLISEATS_OF_GUESS = 4_000;
-    /** Least cost as a part of an even share: hardly active sessions do not prove that all will be. */
-    private static final long LEAST_PART = 10;
+    /** The minimum cost is an even share divided by this: sessions that are idle now may not stay idle. */
+    private static final long MIN_SHARE_DIVISOR = 10;
     /**
-     * An estimate is replaced when it is wrong by more than one part in this number, since all hosts are ranked anew
-     * then.
+     * An estimate is replaced only if its relative error exceeds 1 divided by this, because that re-ranks all hosts.
      */
     private static final long TOLERANCE = 10;
 
@@ -110,7 +109,7 @@ final class SeatCostEstimate {
         long even = sum(sized, witness -> witness.capacity(counter)) * MILLISEATS / sum(sized, Witness::maxSessions);
         long found = (MILLISEATS_OF_GUESS * even + sum(telling, witness -> witness.used(counter)))
                 / (MILLISEATS_OF_GUESS + sum(telling, Witness::milliseats));
-        return (int) Math.min(SeatCost.MOST, Math.max(1, Math.max(found, even / LEAST_PART)));
+        return (int) Math.min(SeatCost.MAX, Math.max(1, Math.max(found, even / MIN_SHARE_DIVISOR)));
     }
 
     private static long sum(List<Witness> witnesses, ToLongFunction<Witness> part) {

@@ -4,13 +4,15 @@ import io.usher.core.command.Answer.SessionAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.DisconnectSession;
 import io.usher.core.command.EndSession;
+import io.usher.core.command.RecordLogon;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionOrder;
-import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
 import io.usher.core.model.session.SessionId;
@@ -20,11 +22,12 @@ import io.usher.core.state.BrokerView;
 import java.util.Optional;
 
 /** Rules of actions on existing sessions. */
-public final class SessionDecider {
+final class SessionDecider {
 
     static final CommandTable<SessionDecider> COMMANDS = CommandTable.of(SessionDecider::new)
             .on(DisconnectSession.class, SessionDecider::disconnect)
-            .on(EndSession.class, SessionDecider::end);
+            .on(EndSession.class, SessionDecider::end)
+            .on(RecordLogon.class, SessionDecider::record);
 
     private final BrokerView view;
     private final CommandContext context;
@@ -58,6 +61,10 @@ public final class SessionDecider {
                 : order(session.get(), ActionKind.LOG_OFF);
     }
 
+    private Ruling record(RecordLogon command) {
+        return live(command.session()).isPresent() ? Ruling.done() : notFound(command.session());
+    }
+
     static Ruling illegal(Session session) {
         return Ruling.refuse(
                 RefusalReason.ILLEGAL_STATE,
@@ -67,14 +74,6 @@ public final class SessionDecider {
                 SessionState.ACTIVE,
                 "found",
                 session.isLoggingOff() ? "LOGGING_OFF" : session.state());
-    }
-
-    /** The session has ended for the site, and its host has yet to receive the order. */
-    public static Session endedUntold(Session session, EndReason reason, CommandContext context) {
-        SessionStatus status = session.status()
-                .ended(reason, context.now())
-                .withAction(new SessionAction(ActionKind.LOG_OFF, context.position()));
-        return session.with(status, context.position());
     }
 
     /** Orders a host that is up to end the session, unless it was ordered before. */

@@ -6,6 +6,8 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.Reply;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.draft.Draft;
 import java.util.List;

@@ -5,12 +5,18 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.command.SetLogTime;
+import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.SiteChanged;
+import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.state.BrokerView;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Rules of the site itself. */
 final class SiteDecider {
@@ -18,6 +24,8 @@ final class SiteDecider {
     static final CommandTable<SiteDecider> COMMANDS = CommandTable.of(SiteDecider::new)
             .on(FoundSite.class, SiteDecider::found)
             .on(RaiseFeatureLevel.class, SiteDecider::raise)
+            .on(SetLogTime.class, (decider, command) -> decider.setTime())
+            .on(UpdateSecuritySettings.class, SiteDecider::updateSecurity)
             .on(UpdateSite.class, SiteDecider::update);
 
     private final BrokerView view;
@@ -37,14 +45,26 @@ final class SiteDecider {
                 command.id(), command.displayName(), command.settings(), command.featureLevel(), context.position()));
     }
 
+    /** The tables are adapted as a whole, when the command is applied. A site of this level has been founded. */
+    private Ruling setTime() {
+        return Ruling.done(new SiteChanged(view.site().orElseThrow()));
+    }
+
     private Ruling update(UpdateSite command) {
+        return change(
+                command.expected(), site -> site.with(command.displayName(), command.settings(), context.position()));
+    }
+
+    private Ruling updateSecurity(UpdateSecuritySettings command) {
+        return change(command.expected(), site -> site.with(command.security(), context.position()));
+    }
+
+    private Ruling change(Optional<LogPosition> expected, UnaryOperator<Site> change) {
         Optional<Site> site = view.site();
         if (site.isEmpty()) {
             return Ruling.refuse(RefusalReason.SITE_NOT_FOUNDED);
         }
-        return Etag.refuseUnless(command.expected(), site.get().changed())
-                .orElseGet(
-                        () -> changed(site.get().with(command.displayName(), command.settings(), context.position())));
+        return Etag.refuseUnless(expected, site.get().changed()).orElseGet(() -> changed(change.apply(site.get())));
     }
 
     /** Raising the site to its current level changes nothing, and a repeated request gets the same answer. */

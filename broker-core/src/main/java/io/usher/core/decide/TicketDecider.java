@@ -5,6 +5,8 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.SessionChanged;
@@ -58,7 +60,7 @@ final class TicketDecider {
                 .orElseGet(() -> arrive(command, session.get()));
     }
 
-    /** Refuses a message of an agent that does not speak for the host, or no longer does. */
+    /** Refuses a message from an agent that is not the host's current one. */
     static Optional<Refusal> refuseSpeaker(BrokerView view, HostId id, HostIncarnation incarnation) {
         Optional<Host> host = view.host(id);
         if (host.isEmpty()) {
@@ -104,7 +106,7 @@ final class TicketDecider {
         return command.admitted() ? Optional.empty() : refuseEntry(command, session, expires);
     }
 
-    /** Refusals that are possible only while the user is still outside. */
+    /** Refusals that apply only if the host has not admitted the user yet. */
     private Optional<Refusal> refuseEntry(RedeemTicket command, Session session, LogTime expires) {
         if (context.now().isAfter(expires)) {
             return Optional.of(Refusal.of(RefusalReason.TICKET_EXPIRED, "ticket", command.fence()));

@@ -5,6 +5,10 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.factor.FactorChange;
+import io.usher.core.model.factor.FactorKind;
+import io.usher.core.model.factor.SignInFactor;
+import io.usher.core.model.factor.UserFactors;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
@@ -22,6 +26,8 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
+import io.usher.core.model.security.AcmeChallenge;
+import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.RevokedHolder;
@@ -30,6 +36,7 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Session;
+import java.util.Optional;
 
 /** A fact, complete in itself: writing it requires no further data that a decision depends on. */
 public sealed interface Event {
@@ -77,6 +84,25 @@ public sealed interface Event {
         }
     }
 
+    /** A machine or person got a certificate, or the pool of a host was recorded. */
+    record EnrollmentChanged(Enrollment enrollment, EnrollmentChange change) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** An enrollment made room for another. */
+    record EnrollmentForgotten(Enrollment enrollment) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** The facts about a rotation of the site's CAs. */
+    sealed interface RotationEvent extends Event permits RenewalConfirmed, RotationChanged {}
+
     /** A join token was created or used. */
     record JoinTokenChanged(JoinToken token) implements Event {
         @Override
@@ -85,7 +111,7 @@ public sealed interface Event {
         }
     }
 
-    /** A join token was revoked, or ended long ago. */
+    /** A join token was revoked, or expired long ago. */
     record JoinTokenRemoved(LogPosition token) implements Event {
         @Override
         public void accept(EventHandler handler) {
@@ -101,8 +127,35 @@ public sealed interface Event {
         }
     }
 
+    /** The facts about attempts, browsers and the use of sign-ins. */
+    sealed interface SignInEvent extends Event
+            permits AccountsLinked, BrowserForgotten, BrowserLearned, SignInChanged, SignInUnlocked, SignInsFailed {
+        @Override
+        default void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
     /** A sign-in has ended. */
     record SignInRemoved(LogPosition signIn) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A user enrolled or showed a second factor of this kind, or failed to; or was reset, which has no kind. */
+    record SecondFactorsChanged(
+            UserFactors factors, FactorChange change, Optional<FactorKind> kind, String clientAddress)
+            implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A sign-in got or spent a challenge, or has shown a second factor. */
+    record SignInFactorChanged(SignInFactor progress) implements Event {
         @Override
         public void accept(EventHandler handler) {
             handler.handle(this);
@@ -119,6 +172,22 @@ public sealed interface Event {
 
     /** A user's groups are no longer known. */
     record GroupsForgotten(LogPosition known) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** A name has a challenge. */
+    record AcmeChallengeCreated(AcmeChallenge challenge) implements Event {
+        @Override
+        public void accept(EventHandler handler) {
+            handler.handle(this);
+        }
+    }
+
+    /** The challenge of a name has ended. */
+    record AcmeChallengeRemoved(String name) implements Event {
         @Override
         public void accept(EventHandler handler) {
             handler.handle(this);
@@ -277,7 +346,7 @@ public sealed interface Event {
         }
     }
 
-    /** A rule of notifications was set, or its state has changed. */
+    /** A notification rule was set, or its state has changed. */
     record NotificationRuleChanged(NotificationRule rule) implements Event {
         @Override
         public void accept(EventHandler handler) {
@@ -285,7 +354,7 @@ public sealed interface Event {
         }
     }
 
-    /** A rule of notifications was deleted. */
+    /** A notification rule was deleted. */
     record NotificationRuleDeleted(NotificationRuleId rule) implements Event {
         @Override
         public void accept(EventHandler handler) {

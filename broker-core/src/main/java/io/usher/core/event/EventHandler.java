@@ -13,9 +13,23 @@ public interface EventHandler {
 
     void handle(Event.CertificatesRevoked event);
 
+    void handle(Event.EnrollmentChanged event);
+
+    void handle(Event.EnrollmentForgotten event);
+
     void handle(Event.SignInCreated event);
 
     void handle(Event.SignInRemoved event);
+
+    void handle(Event.SignInEvent event);
+
+    void handle(Event.AcmeChallengeCreated event);
+
+    void handle(Event.AcmeChallengeRemoved event);
+
+    void handle(Event.SecondFactorsChanged event);
+
+    void handle(Event.SignInFactorChanged event);
 
     void handle(Event.GroupsLearned event);
 
@@ -24,6 +38,10 @@ public interface EventHandler {
     void handle(Event.JoinTokenChanged event);
 
     void handle(Event.JoinTokenRemoved event);
+
+    void handle(RotationChanged event);
+
+    void handle(RenewalConfirmed event);
 
     void handle(Event.PoolChanged event);
 

@@ -18,7 +18,7 @@ import java.util.List;
 public record ConditionNow(int found, List<HostId> lostHosts) {
 
     /** More names would not be read. */
-    public static final int MOST_HOSTS = 20;
+    public static final int MAX_HOSTS = 20;
 
     public ConditionNow {
         lostHosts = List.copyOf(lostHosts);
@@ -37,7 +37,7 @@ public record ConditionNow(int found, List<HostId> lostHosts) {
                         .filter(host -> !host.isUp())
                         .map(Host::id)
                         .sorted()
-                        .limit(MOST_HOSTS)
+                        .limit(MAX_HOSTS)
                         .toList());
     }
 }

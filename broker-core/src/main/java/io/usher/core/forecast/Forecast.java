@@ -53,7 +53,7 @@ public final class Forecast {
     }
 
     /** The answer to a question. */
-    public sealed interface Result permits Foreseen, Impossible {}
+    public sealed interface Result permits ForecastResult, Impossible {}
 
     /** The supposed event cannot happen. */
     public record Impossible(Refusal refusal) implements Result {}
@@ -85,7 +85,7 @@ public final class Forecast {
             lost.forEach(this::comeBack);
         }
         question.logons().ifPresent(this::logOn);
-        return new Foreseen(hosts(before), granted, refused, decision());
+        return new ForecastResult(hosts(before), granted, refused, decision());
     }
 
     private Reply suppose(Supposition supposition) {
@@ -134,7 +134,7 @@ public final class Forecast {
     }
 
     private void logOn(AssignSession command) {
-        Reply reply = tell(command);
+        Reply reply = tell(command.blockingAll().at(copy.view().featureLevel()));
         Optional<Decision> decision = copy.view().decision(copy.view().applied());
         if (reply instanceof Granted grant) {
             granted.merge(grant.rule(), 1, Integer::sum);

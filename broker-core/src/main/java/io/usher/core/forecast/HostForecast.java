@@ -3,7 +3,7 @@ package io.usher.core.forecast;
 import io.usher.core.model.host.Host;
 
 /**
- * One host before and after the supposed events.
+ * One host before and after the hypothetical events.
  *
  * @param after the host as it would be
  * @param seats that it would have

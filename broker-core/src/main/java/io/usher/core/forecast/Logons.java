@@ -7,16 +7,16 @@ import io.usher.core.model.security.UserName;
  * A number of users who log on, one after the other.
  *
  * @param example the request of each of them
- * @param count 1 to {@value #MOST}; one is the user of the example, several have its name with a number appended
+ * @param count 1 to {@value #MAX}; one is the user of the example, several have its name with a number appended
  */
 public record Logons(AssignSession example, int count) {
 
     /** Ten times the morning rush of a large site. */
-    public static final int MOST = 100_000;
+    public static final int MAX = 100_000;
 
     public Logons {
-        if (count < 1 || count > MOST) {
-            throw new IllegalArgumentException("number of logons must be 1 to " + MOST + ", found " + count);
+        if (count < 1 || count > MAX) {
+            throw new IllegalArgumentException("number of logons must be 1 to " + MAX + ", found " + count);
         }
         // The longest name has to be valid, too.
         nameOf(example, count, count);

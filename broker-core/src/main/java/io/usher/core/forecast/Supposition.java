@@ -8,7 +8,7 @@ import io.usher.core.model.pool.PoolId;
 /** An event that a forecast assumes. */
 public sealed interface Supposition {
 
-    /** A host falls silent for good and is declared lost. */
+    /** A host stops responding permanently and is declared lost. */
     record HostLost(HostId host) implements Supposition {}
 
     /** The logon control of a host changes. */

@@ -1,4 +1,4 @@
-/** Forecasts: a separate broker with a copy of the state executes the supposed events. */
+/** Forecasts: a separate broker with a copy of the state executes the hypothetical events. */
 @NullMarked
 package io.usher.core.forecast;
 

@@ -3,7 +3,7 @@ package io.usher.core.model;
 /**
  * A network in the notation of RFC 4632 and RFC 4291: {@code 10.0.0.0/8}, {@code 2001:db8::/32}, or one address.
  *
- * @param value the text; no bit behind the prefix may be set, since that would be a mistake
+ * @param value the text; no host bit may be set, since that would be a mistake
  */
 public record AddressRange(String value) {
 
@@ -16,7 +16,7 @@ public record AddressRange(String value) {
         int prefix = prefix(value, network);
         if (!network.first(prefix).equals(network)) {
             throw new IllegalArgumentException(
-                    "no bit behind the prefix of a network may be set, found '" + value + "'; give the first address");
+                    "a network must not have host bits set, found '" + value + "'; use the network address");
         }
     }
 

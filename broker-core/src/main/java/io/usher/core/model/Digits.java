@@ -8,8 +8,8 @@ public final class Digits {
     private Digits() {}
 
     /** A number of at most the given count of plain digits; -1 for anything else. */
-    public static int number(String text, int radix, int mostDigits) {
-        if (text.isEmpty() || text.length() > mostDigits) {
+    public static int number(String text, int radix, int maxDigits) {
+        if (text.isEmpty() || text.length() > maxDigits) {
             return -1;
         }
         int number = 0;

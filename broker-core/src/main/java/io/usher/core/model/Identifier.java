@@ -41,7 +41,8 @@ public final class Identifier {
                 // A lone surrogate has no bytes in UTF-8: two different texts would be the same in log and digest.
                 boolean whole = i + 1 < value.length() && Character.isSurrogatePair(c, value.charAt(i + 1));
                 if (!whole) {
-                    throw new IllegalArgumentException(kind + " must not contain half a character, found one at " + i);
+                    throw new IllegalArgumentException(
+                            kind + " must not contain an unpaired surrogate, found one at " + i);
                 }
                 i++;
             }

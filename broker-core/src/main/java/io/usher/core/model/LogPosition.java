@@ -9,7 +9,7 @@ package io.usher.core.model;
  */
 public record LogPosition(long index, int ordinal) implements Comparable<LogPosition> {
 
-    /** Most commands in one entry; ordinals of commands are below it, and derived positions above. */
+    /** Maximum commands in one entry; ordinals of commands are below it, and derived positions above. */
     public static final int MAX_COMMANDS = 4096;
 
     /** The position before every command. */
@@ -39,8 +39,8 @@ public record LogPosition(long index, int ordinal) implements Comparable<LogPosi
     }
 
     /**
-     * The position for a supposed command: after this one and before every later entry. No command ever has it, since
-     * no entry is that full. So no object is found under an id that is made of it, or was changed there.
+     * The position for a hypothetical command: after this one and before every later entry. No command ever has it,
+     * since no entry is that full. So no object is found under an id that is made of it, or was changed there.
      */
     public LogPosition untaken() {
         return new LogPosition(Math.max(1, index), MAX_COMMANDS - 1);

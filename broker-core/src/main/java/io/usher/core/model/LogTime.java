@@ -3,8 +3,8 @@ package io.usher.core.model;
 import java.time.Duration;
 
 /**
- * The time of the log: stamped by the primary, never moving backwards, equal on every broker. Not to be compared with
- * the clock of any machine.
+ * The time of the log: stamped by the primary, equal on every broker, and moving backwards only when an administrator
+ * sets it. Not to be compared with the clock of any machine.
  *
  * @param epochMillis milliseconds since 1970-01-01T00:00Z
  */
@@ -20,8 +20,8 @@ public record LogTime(long epochMillis) implements Comparable<LogTime> {
     }
 
     /**
-     * A later time, limited to the last representable one: a clock that is wrong by ages must not stop the brokers.
-     * With a negative duration an earlier time, limited to the first one.
+     * A later time, limited to the last representable one: a wildly wrong clock must not stop the brokers. With a
+     * negative duration an earlier time, limited to the first one.
      */
     public LogTime plus(Duration duration) {
         long millis = duration.toMillis();

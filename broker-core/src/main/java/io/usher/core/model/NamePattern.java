@@ -1,8 +1,8 @@
 package io.usher.core.model;
 
 /**
- * A pattern of names: {@code *} stands for any number of characters, {@code ?} for one. Letters of ASCII match in
- * either case; others to the letter, since folding them depends on the Unicode tables of the JDK at hand.
+ * A pattern of names: {@code *} stands for any number of characters, {@code ?} for one. ASCII letters match in either
+ * case; other characters must match exactly, since folding them depends on the Unicode tables of the JDK at hand.
  *
  * @param value 1 to 256 characters
  */
@@ -18,7 +18,7 @@ public record NamePattern(String value) {
         Identifier.requireText("pattern", value, MAX_LENGTH);
     }
 
-    /** Whether the whole name matches the pattern. Takes time of pattern times name at most. */
+    /** Whether the whole name matches the pattern. Runs in O(pattern length * name length). */
     public boolean matches(String name) {
         int inName = 0;
         int inPattern = 0;

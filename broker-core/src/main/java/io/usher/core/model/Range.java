@@ -9,9 +9,9 @@ public final class Range {
 
     private Range() {}
 
-    public static void require(String what, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(what + " must be " + least + " to " + most + ", found " + value);
+    public static void require(String what, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(what + " must be " + min + " to " + max + ", found " + value);
         }
     }
 
@@ -19,10 +19,10 @@ public final class Range {
      * Also requires whole milliseconds: the log stores no fractions, and cutting one off must not push a value out of
      * bounds.
      */
-    public static void require(String what, Duration value, Duration least, Duration most) {
-        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
+    public static void require(String what, Duration value, Duration min, Duration max) {
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw new IllegalArgumentException(
-                    what + " must be " + seconds(least) + " to " + seconds(most) + ", found " + seconds(value));
+                    what + " must be " + seconds(min) + " to " + seconds(max) + ", found " + seconds(value));
         }
         if (!value.truncatedTo(ChronoUnit.MILLIS).equals(value)) {
             throw new IllegalArgumentException(what + " must be whole milliseconds, found " + value);

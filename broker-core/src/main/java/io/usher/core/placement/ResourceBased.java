@@ -10,8 +10,7 @@ import java.util.List;
 
 /**
  * Prefers the host with the lowest weighted sum of its counters in use, divided by the host's weight. Load that the
- * reports do not show yet counts as well, so that a storm of logons does not hit the host that was idle in its last
- * report.
+ * reports do not show yet counts as well, so that a logon storm does not hit the host that was idle in its last report.
  */
 final class ResourceBased implements PlacementMethod {
 

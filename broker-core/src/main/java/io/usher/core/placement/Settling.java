@@ -12,9 +12,9 @@ import java.util.OptionalLong;
 
 /**
  * Estimates the load of a host when its new sessions have settled. The time until then is unknown, as is whether a
- * session needs more or less at first; so the fewer of its sessions have settled, the less a report counts. In a storm
- * of logons seats are counted, each with the average cost of a session; afterwards reports count. Otherwise the host
- * that reported last would look busier or idler than its equals, and would get no users or all of them.
+ * session needs more or less at first; so the fewer of its sessions have settled, the less a report counts. In a logon
+ * storm seats are counted, each with the average cost of a session; afterwards reports count. Otherwise the host that
+ * reported last would look busier or idler than its equals, and would get no users or all of them.
  */
 public final class Settling {
 

@@ -34,10 +34,10 @@ final class Actions {
     private final SortedMap<SessionId, SortedSet<ActionId>> pendingBySession = new TreeMap<>();
     private final DeadlineIndex<LogTime, ActionId> deadlines = new DeadlineIndex<>();
     private final NavigableSet<Place> settled = new TreeSet<>();
-    private final int mostSettled;
+    private final int maxSettled;
 
-    Actions(int mostSettled) {
-        this.mostSettled = mostSettled;
+    Actions(int maxSettled) {
+        this.maxSettled = maxSettled;
     }
 
     Optional<Action> find(ActionId id) {
@@ -96,7 +96,7 @@ final class Actions {
 
     /** Enforces the bound. To be called after a command, not within. */
     void forgetOldest() {
-        while (settled.size() > mostSettled) {
+        while (settled.size() > maxSettled) {
             Place oldest = settled.pollFirst();
             byId.remove(oldest.action());
         }

@@ -3,7 +3,7 @@ package io.usher.core.state;
 import io.usher.core.model.security.AuditChange;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
-import io.usher.core.state.digest.CanonicalEncoder;
+import io.usher.core.state.encoding.CanonicalEncoder;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;

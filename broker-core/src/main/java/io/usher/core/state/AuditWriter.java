@@ -3,10 +3,17 @@ package io.usher.core.state;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
+import io.usher.core.command.MoveHost;
 import io.usher.core.command.Reply;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SignOutUser;
+import io.usher.core.event.AccountsLinked;
 import io.usher.core.event.Event;
+import io.usher.core.event.RotationChanged;
+import io.usher.core.event.SignInUnlocked;
+import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
@@ -17,7 +24,7 @@ import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.Former;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.session.Session;
-import io.usher.core.state.digest.RecordText;
+import io.usher.core.state.encoding.RecordText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,18 +57,30 @@ public final class AuditWriter {
     /** The audit entry of a command, without its hash; empty for routine commands and for those that change nothing. */
     public static Optional<AuditEntry> entry(
             BrokerView before, CommandContext context, Command command, Reply reply, List<Event> events) {
-        if (command.isEveryday() || events.isEmpty() || !(reply instanceof Answer)) {
+        if (command.isExemptFromAudit() || events.isEmpty() || !(reply instanceof Answer)) {
             return Optional.empty();
         }
         AuditWriter writer = new AuditWriter(before);
         if (command instanceof SignOutUser signOut && reply instanceof Answer.UserSignedOut ended) {
             writer.add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
         }
+        if (command instanceof SetLogTime set) {
+            long step = set.time().epochMillis() - context.now().epochMillis();
+            writer.add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
+        }
+        if (command instanceof MoveHost move) {
+            String pool =
+                    before.host(move.id()).map(host -> host.pool().value()).orElse("");
+            writer.add("hosts/" + move.id(), "pool", pool, move.pool().value());
+        }
         for (Event event : before.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? fewFirst(events) : events) {
             if (writer.hasMore) {
                 break;
             }
-            writer.take(event);
+            // A host that moves is added again with the same settings.
+            if (!(command instanceof MoveHost && event instanceof Event.HostRemoved)) {
+                writer.take(event);
+            }
         }
         return Optional.of(new AuditEntry(
                 context.position(),
@@ -89,7 +108,7 @@ public final class AuditWriter {
 
     private void take(Event event) {
         if (event instanceof Event.SiteChanged e) {
-            differ("sites/" + e.site().id(), before.site(), Optional.of(e.site()));
+            take(e.site());
         } else if (event instanceof Event.BrokerChanged e) {
             differ("brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
         } else if (event instanceof Event.PoolChanged e) {
@@ -130,12 +149,26 @@ public final class AuditWriter {
                     "notificationRules/" + e.rule(),
                     before.notifications().rule(e.rule()).map(NotificationRule::condition),
                     Optional.empty());
-        } else if (event instanceof Event.RoleGranted e) {
+        } else {
+            takeOfSecurity(event);
+        }
+    }
+
+    private void takeOfSecurity(Event event) {
+        if (event instanceof Event.RoleGranted e) {
             add("roles/" + e.grant().identity(), "role", "", e.grant().role().name());
         } else if (event instanceof Event.RoleRevoked e) {
             add("roles/" + e.grant().identity(), "role", e.grant().role().name(), "");
         } else if (event instanceof Event.CertificatesRevoked e) {
             add("certificates/" + e.holder().name(), "revoked", "", e.holder().unit());
+        } else if (event instanceof Event.SecondFactorsChanged e) {
+            add("users/" + e.factors().user(), "secondFactors", "", e.change().name());
+        } else if (event instanceof SignInUnlocked e) {
+            add("users/" + e.user(), "failedAttempts", "", "0");
+        } else if (event instanceof AccountsLinked e && e.added().isEmpty()) {
+            before.security().linkedAccounts().all().stream()
+                    .filter(linked -> e.removed().contains(linked.id()))
+                    .forEach(linked -> add("users/" + linked.user(), "account", "linked", ""));
         } else if (event instanceof Event.JoinTokenChanged e) {
             take(e.token());
         } else if (event instanceof Event.JoinTokenRemoved e) {
@@ -143,12 +176,32 @@ public final class AuditWriter {
                     "joinTokens/" + e.token(),
                     before.security().joinToken(e.token()).map(JoinToken::settings),
                     Optional.empty());
+        } else if (event instanceof RotationChanged e) {
+            take(e.rotation());
         } else {
             takeOfHosts(event);
         }
     }
 
-    /** Without the hash of its secret, which says nothing to people. */
+    private void take(Rotation rotation) {
+        Optional<Rotation> former = before.security().rotations().inProgress();
+        add(
+                "ca",
+                "rotation",
+                former.map(old -> old.phase().name()).orElse(""),
+                rotation.phase().name());
+    }
+
+    /** A command changes either the security settings or the others. */
+    private void take(Site site) {
+        if (site.securitySettings().equals(before.securitySettings())) {
+            differ("sites/" + site.id(), before.site(), Optional.of(site));
+        } else {
+            differ("securitySettings", Optional.of(before.securitySettings()), Optional.of(site.securitySettings()));
+        }
+    }
+
+    /** Omits the hash of its secret, which is of no use to a reader. */
     private void take(JoinToken token) {
         String name = "joinTokens/" + token.id();
         if (token.joined().isEmpty()) {

@@ -9,8 +9,6 @@ import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteSettings;
-import io.usher.core.model.host.Action;
-import io.usher.core.model.host.ActionId;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
@@ -29,30 +27,40 @@ import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
-import io.usher.core.model.security.UserName;
+import io.usher.core.model.security.SecuritySettings;
+import io.usher.core.model.security.SignIn;
 import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.QueueEntry;
-import io.usher.core.model.session.QueueEntryId;
-import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionId;
 import io.usher.core.placement.Ranking;
 import io.usher.core.state.answer.RememberedAnswer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Queries on the replicated state. Everything returned is immutable except the collections marked as live views, which
  * must not be kept. Collections are in order of id. Not thread-safe: a reader must make sure that no command is applied
  * meanwhile.
+ *
+ * <p>A view is either the {@link State} itself or a draft of it with changed settings. A query that a draft answers
+ * like the state is a default method that reads {@link #stored()}. The abstract ones are those that a draft answers
+ * differently.
  */
-public interface BrokerView {
+public interface BrokerView extends SessionView, QueueView, ActionView {
+
+    /** The tables behind this view, without the changes of a draft. Only for implementing queries. */
+    @Override
+    State stored();
 
     /** Position of the last command applied, {@link LogPosition#NONE} before the first. */
-    LogPosition applied();
+    default LogPosition applied() {
+        return stored().applied;
+    }
 
     /** Log time of the last command applied. */
-    LogTime now();
+    default LogTime now() {
+        return stored().now;
+    }
 
     Optional<Site> site();
 
@@ -64,6 +72,16 @@ public interface BrokerView {
     /** The feature level of the site, which limits the commands in its log; the first level before it is founded. */
     default FeatureLevel featureLevel() {
         return site().map(Site::featureLevel).orElse(FeatureLevel.FIRST);
+    }
+
+    /** The security settings; the defaults before the site is founded. */
+    default SecuritySettings securitySettings() {
+        return site().map(Site::securitySettings).orElse(SecuritySettings.DEFAULTS);
+    }
+
+    /** Whether a sign-in has shown a second factor, or needs none. Until then it does not count. */
+    default boolean hasSecondFactor(SignIn signIn) {
+        return security().secondFactors().isComplete(signIn, securitySettings().secondFactor());
     }
 
     /** The rule by which names denote the same user or group. */
@@ -79,10 +97,14 @@ public interface BrokerView {
                 .within(host.registration().sessionLimit());
     }
 
-    Optional<BrokerProfile> broker(BrokerId id);
+    default Optional<BrokerProfile> broker(BrokerId id) {
+        return Optional.ofNullable(stored().brokers.get(id));
+    }
 
     /** Live view. */
-    Collection<BrokerProfile> brokers();
+    default Collection<BrokerProfile> brokers() {
+        return stored().brokers.values();
+    }
 
     /** Live view of roles and audit trail. */
     SecurityView security();
@@ -92,7 +114,7 @@ public interface BrokerView {
         return security().roles();
     }
 
-    /** Live view of the rules of notifications, and of the latest notifications. */
+    /** Live view of the notification rules, and of the latest notifications. */
     NotificationView notifications();
 
     Optional<Pool> pool(PoolId id);
@@ -119,130 +141,78 @@ public interface BrokerView {
     Collection<Host> hostsOf(PoolId pool);
 
     /** Live view of the ranking of an existing pool's hosts. */
-    Ranking ranking(PoolId pool);
+    default Ranking ranking(PoolId pool) {
+        return stored().rankings.of(pool);
+    }
 
     /**
      * Live view of the ranking of those hosts of an existing pool that carry all of these labels; in order, keys
      * differ.
      */
-    Ranking ranking(PoolId pool, List<Label> labels);
-
-    /** Seats of a host; all zero for one that does not exist. */
-    SeatCount seats(HostId host);
-
-    /** A session that is live or ended recently. */
-    Optional<Session> session(SessionId id);
-
-    /** Live view of the live sessions. */
-    Collection<Session> sessions();
-
-    /** The live session that was created last. */
-    Optional<Session> newestSession();
-
-    /** Live sessions with an id above the given one, up to the limit; for pages. */
-    List<Session> sessionsAfter(Optional<SessionId> after, int limit);
-
-    /** Live sessions of a user. */
-    List<Session> sessionsOf(UserName user);
-
-    /** How many users have opened a resource in sessions that are live. */
-    int usersOf(ResourceId resource);
-
-    /** Live sessions on a host. */
-    List<Session> sessionsOn(HostId host);
-
-    /** Ended sessions that a host has been ordered to end, and still listed in its last inventory. */
-    List<Session> endedSessionsOn(HostId host);
-
-    /** Live view of the ended sessions that are still kept. */
-    Collection<Session> endedSessions();
+    default Ranking ranking(PoolId pool, List<Label> labels) {
+        return stored().rankings.of(pool, labels);
+    }
 
     /** Live view of the bindings of hosts. */
-    OwnedHosts bindings();
+    default OwnedHosts bindings() {
+        return stored().bindings;
+    }
 
     Optional<Schedule> schedule(ScheduleId id);
 
     /** Live view. */
     Collection<Schedule> schedules();
 
-    /** Live view of the places in queues. */
-    Collection<QueueEntry> queueEntries();
-
-    /** A place in the queue. */
-    Optional<QueueEntry> queueEntry(QueueEntryId id);
-
-    /** The result of a place that ended recently. */
-    Optional<EndedWait> endedWait(QueueEntryId id);
-
-    /** Live view of the queue of a pool, in order. */
-    Collection<QueueEntry> queueOf(PoolId pool);
-
-    /** Places of a user. */
-    List<QueueEntry> queueEntriesOf(UserName user);
-
-    /** Places for a resource. */
-    List<QueueEntry> queueEntriesFor(ResourceId resource);
-
-    /** When the next place expires. */
-    Optional<LogTime> nextQueueEnd();
-
-    /** Places that have expired at the given time, in order of expiry and id. */
-    List<QueueEntry> dueQueueEntries(LogTime time, int limit);
-
     /** The host after which round robin of the pool continues. */
-    Optional<HostId> cursor(PoolId pool);
+    default Optional<HostId> cursor(PoolId pool) {
+        return Optional.ofNullable(stored().cursors.get(pool));
+    }
 
-    /** How full a pool has been; the site where none is named. */
-    UsageHistory usage(Optional<PoolId> pool);
+    /** The usage history of a pool; the site where none is named. */
+    default UsageHistory usage(Optional<PoolId> pool) {
+        return stored().usage.of(pool);
+    }
 
     /** One of the latest decisions. */
-    Optional<Decision> decision(LogPosition position);
+    default Optional<Decision> decision(LogPosition position) {
+        return stored().decisions.find(position);
+    }
 
     /** Live view of the latest decisions, in order of position. */
-    Collection<Decision> decisions();
+    default Collection<Decision> decisions() {
+        return stored().decisions.all();
+    }
 
     /**
      * The next time at which the lease of a PENDING session ends, the failed logons of a host are forgotten, an
      * unattended session is to be logged off, a pending action times out, or an unused binding or the reservation of an
      * unused ticket expires.
      */
-    Optional<LogTime> nextDeadline();
+    default Optional<LogTime> nextDeadline() {
+        return Stream.of(
+                        stored().sessions.nextDeadline(),
+                        stored().hosts.nextForgetting(),
+                        stored().logOffs.next(),
+                        stored().actions.nextDeadline(),
+                        stored().bindings.nextRemoval())
+                .flatMap(Optional::stream)
+                .min(LogTime::compareTo);
+    }
 
     /** Hosts whose failed logons are to be forgotten at the given time, in order of time and id. */
-    List<Host> hostsToForgive(LogTime time, int limit);
-
-    /** PENDING sessions whose lease is over at the given time, in order of deadline and id. */
-    List<Session> dueSessions(LogTime time, int limit);
-
-    /** Unattended sessions that are to be logged off at the given time, in order of time and id. */
-    List<Session> dueLogOffs(LogTime time, int limit);
-
-    /** Live sessions with an unused ticket whose reservation is over at the given time, in order of time and id. */
-    List<Session> dueReservations(LogTime time, int limit);
-
-    /** An action that is pending or was settled recently. */
-    Optional<Action> action(ActionId id);
-
-    /** Actions with an id above the given one, up to the limit; for pages. */
-    List<Action> actionsAfter(Optional<ActionId> after, int limit);
-
-    /** How many actions are pending. */
-    int pendingActions();
-
-    /** Live view of the pending actions of a host and of its sessions. */
-    Collection<Action> pendingActionsOn(HostId host);
-
-    /** Pending actions of a session. */
-    List<Action> pendingActionsOf(SessionId session);
-
-    /** Pending actions that have timed out, in order of deadline and id. */
-    List<Action> dueActions(LogTime time, int limit);
+    default List<Host> hostsToForgive(LogTime time, int limit) {
+        return stored().hosts.toForget(time, limit);
+    }
 
     /** The change that the workload of a pool calls for; empty when there is none. */
-    Optional<PoolScaling> scaling(PoolId pool);
+    default Optional<PoolScaling> scaling(PoolId pool) {
+        return Optional.ofNullable(stored().scalings.get(pool));
+    }
 
     /** Live view of the latest advice on scaling, in order of position. */
-    Collection<ScalingAdvice> scalingAdvice();
+    default Collection<ScalingAdvice> scalingAdvice() {
+        return stored().advice;
+    }
 
     /** The answer to a request, if it is still kept. */
     default Optional<Reply> answer(RequestId request) {
@@ -250,10 +220,14 @@ public interface BrokerView {
     }
 
     /** The same, with the data that distinguishes a retry from another request under the same id. */
-    Optional<RememberedAnswer> remembered(RequestId request);
+    default Optional<RememberedAnswer> remembered(RequestId request) {
+        return stored().answers.find(request);
+    }
 
     /** The number of answers that were dropped too early because too many came; 0 in a healthy site. */
-    long answersDroppedEarly();
+    default long answersDroppedEarly() {
+        return stored().answers.droppedEarly();
+    }
 
     /** A consistent copy of the whole state, which may be kept: one pass over the tables, nothing encoded. */
     StateImage image();

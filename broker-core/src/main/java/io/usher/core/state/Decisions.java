@@ -14,11 +14,11 @@ final class Decisions {
     // In order of position, which is that of writing. One is written with every assignment and hardly any is read: an
     // index would cost more than it saves.
     private final Deque<Decision> latest = new ArrayDeque<>();
-    private final int most;
+    private final int max;
 
-    /** @param most how many are kept */
-    Decisions(int most) {
-        this.most = most;
+    /** @param max how many are kept */
+    Decisions(int max) {
+        this.max = max;
     }
 
     Optional<Decision> find(LogPosition position) {
@@ -40,7 +40,7 @@ final class Decisions {
     /** Adds a decision that is later than all others, and drops the oldest beyond the bound. */
     void put(Decision decision) {
         latest.add(decision);
-        if (latest.size() > most) {
+        if (latest.size() > max) {
             latest.remove();
         }
     }

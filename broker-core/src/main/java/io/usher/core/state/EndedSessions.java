@@ -23,14 +23,14 @@ final class EndedSessions {
     // In the order of dropping, which follows from the sessions, so that a restored broker drops the same. The
     // positions that name them are in memory with them; their ids are not.
     private final DeadlineIndex<LogPosition, LogPosition> settled = new DeadlineIndex<>();
-    private final DeadlineIndex<LogPosition, LogPosition> untold = new DeadlineIndex<>();
-    private final SortedMap<HostId, SortedMap<SessionId, Session>> untoldByHost = new TreeMap<>();
-    private final int mostSettled;
-    private final int mostUntold;
+    private final DeadlineIndex<LogPosition, LogPosition> unconfirmed = new DeadlineIndex<>();
+    private final SortedMap<HostId, SortedMap<SessionId, Session>> unconfirmedByHost = new TreeMap<>();
+    private final int maxSettled;
+    private final int maxUnconfirmed;
 
-    EndedSessions(int mostSettled, int mostUntold) {
-        this.mostSettled = mostSettled;
-        this.mostUntold = mostUntold;
+    EndedSessions(int maxSettled, int maxUnconfirmed) {
+        this.maxSettled = maxSettled;
+        this.maxUnconfirmed = maxUnconfirmed;
     }
 
     Optional<Session> find(SessionId id) {
@@ -38,8 +38,8 @@ final class EndedSessions {
     }
 
     /** Ended sessions that the host has been ordered to end, and still listed in its last inventory. */
-    List<Session> untoldOn(HostId host) {
-        SortedMap<SessionId, Session> sessions = untoldByHost.get(host);
+    List<Session> unconfirmedOn(HostId host) {
+        SortedMap<SessionId, Session> sessions = unconfirmedByHost.get(host);
         return sessions == null ? List.of() : List.copyOf(sessions.values());
     }
 
@@ -56,9 +56,9 @@ final class EndedSessions {
     boolean put(Session session) {
         Optional<Session> before = byId.put(session);
         before.ifPresent(this::unindex);
-        if (isUntold(session)) {
-            untold.add(session.changed(), session.created());
-            untoldByHost
+        if (isUnconfirmed(session)) {
+            unconfirmed.add(session.changed(), session.created());
+            unconfirmedByHost
                     .computeIfAbsent(session.host(), host -> new TreeMap<>())
                     .put(session.id(), session);
         } else {
@@ -72,11 +72,11 @@ final class EndedSessions {
      * view, and a later one may change a session that an earlier one would displace.
      */
     void forgetOldest() {
-        while (settled.size() > mostSettled) {
+        while (settled.size() > maxSettled) {
             remove(settled.first());
         }
-        while (untold.size() > mostUntold) {
-            remove(untold.first());
+        while (unconfirmed.size() > maxUnconfirmed) {
+            remove(unconfirmed.first());
         }
     }
 
@@ -85,18 +85,18 @@ final class EndedSessions {
     }
 
     private void unindex(Session session) {
-        if (!isUntold(session)) {
+        if (!isUnconfirmed(session)) {
             settled.remove(session.changed(), session.created());
             return;
         }
-        untold.remove(session.changed(), session.created());
-        untoldByHost.computeIfPresent(session.host(), (host, sessions) -> {
+        unconfirmed.remove(session.changed(), session.created());
+        unconfirmedByHost.computeIfPresent(session.host(), (host, sessions) -> {
             sessions.remove(session.id());
             return sessions.isEmpty() ? null : sessions;
         });
     }
 
-    private static boolean isUntold(Session session) {
+    private static boolean isUnconfirmed(Session session) {
         return session.status().action().isPresent();
     }
 }

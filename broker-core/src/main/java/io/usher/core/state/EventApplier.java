@@ -1,6 +1,8 @@
 package io.usher.core.state;
 
 import io.usher.core.event.Event;
+import io.usher.core.event.Event.AcmeChallengeCreated;
+import io.usher.core.event.Event.AcmeChallengeRemoved;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.BindingRemoved;
@@ -35,9 +37,12 @@ import io.usher.core.event.Event.ScheduleDeleted;
 import io.usher.core.event.Event.SeatCostLearned;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.Event.SignInCreated;
+import io.usher.core.event.Event.SignInEvent;
 import io.usher.core.event.Event.SignInRemoved;
 import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.event.EventHandler;
+import io.usher.core.event.RenewalConfirmed;
+import io.usher.core.event.RotationChanged;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostPolicy;
@@ -132,7 +137,27 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(CertificatesRevoked event) {
-        state.security.putRoles(state.roles().revoking(event.holder()));
+        state.security.revoke(event.holder(), state.featureLevel());
+    }
+
+    @Override
+    public void handle(Event.EnrollmentChanged event) {
+        state.security.enrollments.put(event.enrollment());
+    }
+
+    @Override
+    public void handle(Event.EnrollmentForgotten event) {
+        state.security.enrollments.remove(event.enrollment());
+    }
+
+    @Override
+    public void handle(RotationChanged event) {
+        state.security.rotations.put(event.rotation());
+    }
+
+    @Override
+    public void handle(RenewalConfirmed event) {
+        state.security.rotations.add(event.key());
     }
 
     @Override
@@ -151,8 +176,23 @@ final class EventApplier implements EventHandler {
     }
 
     @Override
+    public void handle(SignInEvent event) {
+        state.security.apply(event);
+    }
+
+    @Override
     public void handle(SignInRemoved event) {
         state.security.removeSignIn(event.signIn());
+    }
+
+    @Override
+    public void handle(Event.SecondFactorsChanged event) {
+        state.security.factors.put(event.factors());
+    }
+
+    @Override
+    public void handle(Event.SignInFactorChanged event) {
+        state.security.factors.put(event.progress());
     }
 
     @Override
@@ -163,6 +203,16 @@ final class EventApplier implements EventHandler {
     @Override
     public void handle(GroupsForgotten event) {
         state.security.knownGroups.remove(event.known());
+    }
+
+    @Override
+    public void handle(AcmeChallengeCreated event) {
+        state.security.acmeChallenges.put(event.challenge().name(), event.challenge());
+    }
+
+    @Override
+    public void handle(AcmeChallengeRemoved event) {
+        state.security.acmeChallenges.remove(event.name());
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class Ledger {
         state.advance(context.position(), context.now());
     }
 
-    /** Writes a supposed event; no time passes and no command belongs to it. */
+    /** Writes a hypothetical event; no time passes and no command belongs to it. */
     public void suppose(Event event) {
         applier.apply(event);
     }

@@ -18,12 +18,23 @@ public final class Limits {
     public static final int JOIN_TOKENS = 1_000;
     /** Holders of revoked certificates of the last 91 days: every new caller is compared with all. */
     public static final int REVOKED_HOLDERS = 1_000;
-    /** Sign-ins of one user: every browser and device of a day. One more ends the oldest. */
+    /** Names that ACME CAs validate at the same time. */
+    public static final int ACME_CHALLENGES = 100;
+
+    /** Enrollments of each kind: the largest number of hosts, and four times as many that were replaced lately. */
+    public static final int ENROLLMENTS = 100_000;
+
+    /** Logins of one person whose keys are recorded: one for each of their machines. */
+    public static final int LOGINS_OF_USER = 16;
+
+    /** Sign-ins of one user: enough for all browsers and devices of a day. Beyond that the oldest ends. */
     public static final int SIGN_INS_OF_USER = 16;
+    /** Known browsers of one user: the devices of a few months. Beyond that the oldest is forgotten. */
+    public static final int BROWSERS_OF_USER = 8;
 
     /**
-     * Estimated bytes of all sign-ins, and again of all known groups: 100,000 people with 25 groups each, or 500,000
-     * without any. The oldest make room.
+     * Estimated bytes of all sign-ins, and again of all known groups and browsers: 100,000 people with 25 groups each,
+     * or 500,000 without any. The oldest are evicted.
      */
     public static final long USER_RECORD_BYTES = 256L << 20;
 
@@ -33,7 +44,7 @@ public final class Limits {
     public static final long AUDIT_CHARACTERS = 10_000L * 1_024;
     /** Fields recorded of one change: every setting of a pool, and the first hosts of many. */
     public static final int AUDIT_CHANGES = 64;
-    /** Pools: more is a directory, not a site. */
+    /** Pools: more than a single site should manage. */
     public static final int POOLS = 1_000;
     /** Resources: the number that a large organisation publishes. */
     public static final int RESOURCES = 10_000;
@@ -70,10 +81,10 @@ public final class Limits {
     /** Ended sessions kept for queries. */
     public static final int ENDED_SESSIONS = 10_000;
     /** Ended sessions that their hosts have yet to end: all sessions of the hosts of a large outage. */
-    public static final int UNTOLD_SESSIONS = 100_000;
+    public static final int UNCONFIRMED_ENDED_SESSIONS = 100_000;
     /** Scaling advice kept: enough for a provisioner that was down for a while. */
     public static final int SCALING_ADVICE = 1_000;
-    /** Rules of notifications: each is evaluated every second. */
+    /** Notification rules: each is evaluated every second. */
     public static final int NOTIFICATION_RULES = 100;
     /** Notifications kept: enough for a receiver that was down, and for days of a site with problems. */
     public static final int NOTIFICATIONS = 1_000;

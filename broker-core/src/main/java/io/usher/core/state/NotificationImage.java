@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of notifications, and the latest notifications.
+ * The notification rules, and the latest notifications.
  *
  * @param rules in order of id
  * @param latest notifications in order of position
@@ -31,7 +31,7 @@ public record NotificationImage(List<NotificationRule> rules, List<Notification>
     NotificationImage withoutPending() {
         return new NotificationImage(
                 rules.stream()
-                        .map(rule -> rule.with(new NotificationWatch(raisedAsTold(rule), Optional.empty())))
+                        .map(rule -> rule.with(new NotificationWatch(raisedAsDelivered(rule), Optional.empty())))
                         .toList(),
                 latest.stream()
                         .filter(notification -> !notification.isPending())
@@ -39,19 +39,23 @@ public record NotificationImage(List<NotificationRule> rules, List<Notification>
     }
 
     /**
-     * The notification that its receivers still take for open; one that was raised under another condition does not
+     * The notification that its receivers still consider open; one that was raised under another condition does not
      * count.
      */
-    private Optional<LogPosition> raisedAsTold(NotificationRule rule) {
-        List<Notification> untold = latest.stream()
+    private Optional<LogPosition> raisedAsDelivered(NotificationRule rule) {
+        List<Notification> undelivered = latest.stream()
                 .filter(Notification::isPending)
                 .filter(notification -> notification.rule().equals(rule.id()))
                 .filter(notification -> notification.condition().equals(rule.condition()))
                 .toList();
         Optional<LogPosition> raised = rule.watch().raised();
-        boolean isTold = untold.stream().noneMatch(notification -> raised.equals(Optional.of(notification.position())));
-        return raised.isPresent() && isTold
+        boolean isDelivered =
+                undelivered.stream().noneMatch(notification -> raised.equals(Optional.of(notification.position())));
+        return raised.isPresent() && isDelivered
                 ? raised
-                : untold.stream().findFirst().filter(Notification::isResolution).map(Notification::incident);
+                : undelivered.stream()
+                        .findFirst()
+                        .filter(Notification::isResolution)
+                        .map(Notification::incident);
     }
 }

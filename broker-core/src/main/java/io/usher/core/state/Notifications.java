@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The rules of notifications, and the latest notifications. */
+/** The notification rules, and the latest notifications. */
 final class Notifications implements NotificationView {
 
     private final SortedMap<NotificationRuleId, NotificationRule> rules = new TreeMap<>();

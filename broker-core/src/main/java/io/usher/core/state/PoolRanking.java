@@ -12,8 +12,10 @@ import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Candidate;
+import io.usher.core.placement.HostEvaluation;
 import io.usher.core.placement.Ranking;
-import io.usher.core.placement.Standing;
+import io.usher.core.state.table.Place;
+import io.usher.core.state.table.Places;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -88,7 +90,7 @@ final class PoolRanking implements Ranking {
                 seats.inFlight(),
                 seatCost,
                 bound);
-        CandidateVerdict standing = Standing.of(candidate, pool.settings());
+        CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings());
         Optional<Place> place = placeOf(host.id());
         if (place.isPresent() && place.get().standing().verdict() == standing.verdict()) {
             score(place.get(), standing);

@@ -14,7 +14,7 @@ public record SeatUse(long seats, long taken) {
 
     /**
      * The seats of one host. A dedicated one is a single seat, whatever its limit. It is taken while it has an owner,
-     * connected or not, or any session. In a site of the first release it counts like others.
+     * connected or not, or any session. At feature level 1 it counts like others.
      */
     public static SeatUse of(BrokerView view, Host host) {
         Pool pool = view.pool(host.pool()).orElseThrow();

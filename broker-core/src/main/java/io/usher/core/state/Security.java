@@ -1,13 +1,29 @@
 package io.usher.core.state;
 
+import io.usher.core.event.AccountsLinked;
+import io.usher.core.event.BrowserForgotten;
+import io.usher.core.event.BrowserLearned;
+import io.usher.core.event.Event;
+import io.usher.core.event.SignInChanged;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
+import io.usher.core.state.factor.FactorTables;
+import io.usher.core.state.factor.FactorView;
+import io.usher.core.state.table.EnrollmentTable;
+import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.RotationTable;
+import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
 import io.usher.core.state.table.UserTable;
 import java.util.Collection;
@@ -25,13 +41,25 @@ final class Security implements SecurityView {
     private final UserTable<SignIn> signIns = new UserTable<>();
     private final SortedMap<String, SignIn> signInsByToken = new TreeMap<>();
     final UserTable<KnownGroups> knownGroups = new UserTable<>();
+    private final UserTable<KnownBrowser> knownBrowsers = new UserTable<>();
+    private final UserTable<LinkedAccount> linkedAccounts = new UserTable<>();
+    final EnrollmentTable enrollments = new EnrollmentTable();
+    final RotationTable rotations = new RotationTable();
+    final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
+    final FactorTables factors = new FactorTables();
 
     void restore(SecurityImage image) {
-        roles = new RoleTable(image.roles(), image.revoked());
+        image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
+        roles = new RoleTable(image.roles(), image.revoked(), roles.strict());
         joinTokens.clear();
         image.joinTokens().forEach(this::put);
         image.signIns().forEach(this::put);
         image.knownGroups().forEach(knownGroups::put);
+        image.knownBrowsers().forEach(knownBrowsers::put);
+        image.linkedAccounts().forEach(linkedAccounts::put);
+        image.enrollments().forEach(enrollments::put);
+        rotations.restore(image.rotation());
+        factors.restore(image.factors());
         trail.restore(image.audit(), image.forgotten());
     }
 
@@ -43,11 +71,21 @@ final class Security implements SecurityView {
                 List.copyOf(joinTokens.values()),
                 roles.revoked(),
                 List.copyOf(signIns.all()),
-                List.copyOf(knownGroups.all()));
+                List.copyOf(knownGroups.all()),
+                List.copyOf(knownBrowsers.all()),
+                List.copyOf(linkedAccounts.all()),
+                enrollments.all(),
+                List.copyOf(acmeChallenges.values()),
+                factors.image(),
+                rotations.image());
     }
 
     void putRoles(RoleTable changed) {
         roles = changed;
+    }
+
+    void revoke(RevokedHolder holder, FeatureLevel level) {
+        roles = roles.revoking(holder, level.covers(FeatureLevel.SECURITY) ? Limits.REVOKED_HOLDERS / 2 : 0);
     }
 
     void put(JoinToken token) {
@@ -63,13 +101,31 @@ final class Security implements SecurityView {
         signInsByToken.put(signIn.tokenSha256(), signIn);
     }
 
+    void apply(Event.SignInEvent event) {
+        if (event instanceof SignInChanged e) {
+            signIns.replace(e.signIn());
+            signInsByToken.put(e.signIn().tokenSha256(), e.signIn());
+        } else if (event instanceof BrowserLearned e) {
+            knownBrowsers.put(e.known());
+        } else if (event instanceof BrowserForgotten e) {
+            knownBrowsers.remove(e.known());
+        } else if (event instanceof AccountsLinked e) {
+            e.removed().forEach(linkedAccounts::remove);
+            e.added().ifPresent(linkedAccounts::put);
+        }
+    }
+
     void removeSignIn(LogPosition id) {
+        factors.removeSignIn(id);
         signInsByToken.remove(signIns.remove(id).tokenSha256());
     }
 
     void name(NameForm names) {
         signIns.name(names);
         knownGroups.name(names);
+        knownBrowsers.name(names);
+        linkedAccounts.name(names);
+        factors.name(names);
     }
 
     void record(AuditEntry entry) {
@@ -92,6 +148,16 @@ final class Security implements SecurityView {
     }
 
     @Override
+    public Rotations rotations() {
+        return rotations;
+    }
+
+    @Override
+    public Enrollments enrollments() {
+        return enrollments;
+    }
+
+    @Override
     public Optional<SignIn> signIn(String tokenSha256) {
         return Optional.ofNullable(signInsByToken.get(tokenSha256));
     }
@@ -102,8 +168,33 @@ final class Security implements SecurityView {
     }
 
     @Override
+    public UserRecords<KnownBrowser> knownBrowsers() {
+        return knownBrowsers;
+    }
+
+    @Override
+    public UserRecords<LinkedAccount> linkedAccounts() {
+        return linkedAccounts;
+    }
+
+    @Override
     public UserRecords<KnownGroups> knownGroups() {
         return knownGroups;
+    }
+
+    @Override
+    public Collection<AcmeChallenge> acmeChallenges() {
+        return acmeChallenges.values();
+    }
+
+    @Override
+    public Optional<AcmeChallenge> acmeChallenge(String name) {
+        return Optional.ofNullable(acmeChallenges.get(name));
+    }
+
+    @Override
+    public FactorView secondFactors() {
+        return factors;
     }
 
     @Override

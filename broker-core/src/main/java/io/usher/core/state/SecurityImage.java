@@ -1,14 +1,20 @@
 package io.usher.core.state;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
-import io.usher.core.state.digest.CanonicalEncoder;
+import io.usher.core.state.encoding.CanonicalEncoder;
+import io.usher.core.state.factor.FactorImage;
+import io.usher.core.state.table.RotationImage;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +28,11 @@ import java.util.Optional;
  * @param revoked holders of revoked certificates, in order of time
  * @param signIns in order of id
  * @param knownGroups in order of id
+ * @param knownBrowsers in order of id
+ * @param linkedAccounts in order of id
+ * @param enrollments in order of purpose, name and key
+ * @param acmeChallenges in order of name
+ * @param rotation of the site's CAs
  */
 public record SecurityImage(
         List<RoleGrant> roles,
@@ -30,24 +41,59 @@ public record SecurityImage(
         @AddedLater(level = 3) List<JoinToken> joinTokens,
         @AddedLater(level = 3) List<RevokedHolder> revoked,
         @AddedLater(level = 3) List<SignIn> signIns,
-        @AddedLater(level = 3) List<KnownGroups> knownGroups) {
+        @AddedLater(level = 3) List<KnownGroups> knownGroups,
+        @AddedLater(level = 4) List<KnownBrowser> knownBrowsers,
+        @AddedLater(level = 4) List<LinkedAccount> linkedAccounts,
+        @AddedLater(level = 4) List<Enrollment> enrollments,
+        @AddedLater(level = 4) List<AcmeChallenge> acmeChallenges,
+        @AddedLater(level = 4) FactorImage factors,
+        @AddedLater(level = 4) RotationImage rotation) {
 
     /** No roles and no changes. */
-    public static final SecurityImage EMPTY =
-            new SecurityImage(List.of(), List.of(), AuditForgotten.NONE, List.of(), List.of(), List.of(), List.of());
+    public static final SecurityImage EMPTY = new SecurityImage(
+            List.of(),
+            List.of(),
+            AuditForgotten.NONE,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            FactorImage.EMPTY,
+            RotationImage.NONE);
 
     public SecurityImage {
         roles = List.copyOf(roles);
         audit = List.copyOf(audit);
+        acmeChallenges = List.copyOf(acmeChallenges);
         joinTokens = List.copyOf(joinTokens);
         revoked = List.copyOf(revoked);
         signIns = List.copyOf(signIns);
         knownGroups = List.copyOf(knownGroups);
+        knownBrowsers = List.copyOf(knownBrowsers);
+        linkedAccounts = List.copyOf(linkedAccounts);
+        enrollments = List.copyOf(enrollments);
     }
 
     /** The image for another site: tokens of a backup may have been revoked since it was made. */
     SecurityImage withoutTokens() {
-        return new SecurityImage(roles, audit, forgotten, List.of(), revoked, List.of(), knownGroups);
+        return new SecurityImage(
+                roles,
+                audit,
+                forgotten,
+                List.of(),
+                revoked,
+                List.of(),
+                knownGroups,
+                List.of(),
+                linkedAccounts,
+                enrollments,
+                List.of(),
+                factors.withoutTokens(),
+                RotationImage.NONE);
     }
 
     /** The image with one more audit entry, chained to the ones before. */
@@ -56,7 +102,19 @@ public record SecurityImage(
         trail.restore(audit, forgotten);
         trail.add(entry);
         return new SecurityImage(
-                roles, List.copyOf(trail.entries()), trail.forgotten(), joinTokens, revoked, signIns, knownGroups);
+                roles,
+                List.copyOf(trail.entries()),
+                trail.forgotten(),
+                joinTokens,
+                revoked,
+                signIns,
+                knownGroups,
+                knownBrowsers,
+                linkedAccounts,
+                enrollments,
+                acmeChallenges,
+                factors,
+                rotation);
     }
 
     /** The first of consecutive entries that is not chained to the one before it; empty when all are. */

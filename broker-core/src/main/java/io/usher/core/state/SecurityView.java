@@ -1,12 +1,18 @@
 package io.usher.core.state;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
+import io.usher.core.state.factor.FactorView;
+import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
 import java.util.Collection;
 import java.util.Optional;
@@ -23,7 +29,13 @@ public interface SecurityView {
     /** A join token that was not revoked. */
     Optional<JoinToken> joinToken(LogPosition id);
 
-    /** The sign-in of a token; it may be over. */
+    /** The holders of certificates from the site's CA. */
+    Enrollments enrollments();
+
+    /** The rotation of the site's CAs. */
+    Rotations rotations();
+
+    /** The sign-in of a token; it may have expired. */
     Optional<SignIn> signIn(String tokenSha256);
 
     /** All sign-ins. */
@@ -31,6 +43,21 @@ public interface SecurityView {
 
     /** The groups that users had at their latest sign-in. */
     UserRecords<KnownGroups> knownGroups();
+
+    /** The browsers in which users have signed in. */
+    UserRecords<KnownBrowser> knownBrowsers();
+
+    /** The accounts at OpenID Connect providers to which user names belong. */
+    UserRecords<LinkedAccount> linkedAccounts();
+
+    /** Live view of the ACME challenges, in order of name; some may have expired. */
+    Collection<AcmeChallenge> acmeChallenges();
+
+    /** The ACME challenge of a name; it may have expired. */
+    Optional<AcmeChallenge> acmeChallenge(String name);
+
+    /** The second factors of users and sign-ins. */
+    FactorView secondFactors();
 
     /** Live view of the audit trail, in order of position. */
     Collection<AuditEntry> audit();

@@ -103,7 +103,7 @@ final class Sessions {
                 .toList();
     }
 
-    /** The rule for equal names has changed. Concerns no user of most sites; nothing moves there. */
+    /** The rule for equal names has changed. At most sites no user is affected, and nothing is re-indexed. */
     void name(NameForm changed) {
         if (changed.equals(names)) {
             return;

@@ -3,7 +3,7 @@ package io.usher.core.state;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
-import io.usher.core.state.digest.TextHash;
+import io.usher.core.state.encoding.TextHash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

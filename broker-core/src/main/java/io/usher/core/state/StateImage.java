@@ -47,7 +47,7 @@ import java.util.Optional;
  * @param answers the answer window, in order of arrival
  * @param answersDroppedEarly answers dropped before their time since the site was founded
  * @param notifications rules and latest notifications
- * @param usage how full the site has been, then each pool in order of id
+ * @param usage the usage history of the site, then of each pool in order of id
  */
 public record StateImage(
         LogPosition applied,
@@ -78,10 +78,9 @@ public record StateImage(
     public static final StateImage EMPTY = new StateImageBuilder().build();
 
     /**
-     * The same state as the beginning of another site. Promises that the old site made in its own log are left out:
-     * brokers with their keys, join tokens, sign-ins, remembered answers, places in queues, and current orders to
-     * sessions and maintenance, which would come too late. Sessions, hosts, bindings, settings, schedules and history
-     * stay.
+     * The same state as the beginning of another site. State that is tied to the old site's log is left out: brokers
+     * with their keys, join tokens, sign-ins, remembered answers, places in queues, and current orders to sessions and
+     * maintenance, which would come too late. Sessions, hosts, bindings, settings, schedules and history stay.
      *
      * @param id of the new site
      * @param revision from which its log continues; has to be above every fence that the old site may have given
@@ -106,8 +105,8 @@ public record StateImage(
         }
         StateImageBuilder image = new StateImageBuilder(this);
         image.applied = new LogPosition(revision, 0);
-        image.site =
-                site.map(old -> new Site(id, old.displayName(), old.settings(), old.featureLevel(), old.changed()));
+        image.site = site.map(old ->
+                new Site(id, old.displayName(), old.settings(), old.featureLevel(), old.security(), old.changed()));
         image.brokers = List.of();
         image.security = secured.withoutTokens();
         image.sessions = sessions.stream()

@@ -93,7 +93,7 @@ class CommandBoundsTest {
         // Its bytes are those of a question mark, so it would be the same user in log and digest.
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new UserName(name))
-                .withMessageContaining("half");
+                .withMessageContaining("unpaired surrogate");
     }
 
     @Test
@@ -112,9 +112,9 @@ class CommandBoundsTest {
     @Test
     void keepsOutAnInventoryThatNamesAKeyTwiceOrIsTooLong() {
         assertThatIllegalArgumentException().isThrownBy(() -> inventory(List.of(entry("10"), entry("10"))));
-        List<InventoryEntry> most =
+        List<InventoryEntry> largest =
                 IntStream.range(0, 4096).mapToObj(n -> entry("k" + n)).toList();
-        assertThat(inventory(most).entries()).hasSize(4096);
+        assertThat(inventory(largest).entries()).hasSize(4096);
         List<InventoryEntry> tooMany =
                 IntStream.range(0, 4097).mapToObj(n -> entry("k" + n)).toList();
         assertThatIllegalArgumentException().isThrownBy(() -> inventory(tooMany));

@@ -82,7 +82,7 @@ class ForecastTest {
 
     @Test
     void foreseesWhatThenHappens() {
-        Foreseen foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));
+        ForecastResult foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));
 
         Granted granted = (Granted) apply(logon("dave"));
 
@@ -107,7 +107,7 @@ class ForecastTest {
 
     @Test
     void tellsWhereTheUsersOfALostHostFindASeat() {
-        Foreseen foreseen = foreseen(new Question(List.of(new Supposition.HostLost(H1)), true, Optional.empty()));
+        ForecastResult foreseen = foreseen(new Question(List.of(new Supposition.HostLost(H1)), true, Optional.empty()));
 
         assertThat(foreseen.granted()).isEqualTo(Map.of(DecisionRule.PLACED, 2));
         assertThat(taken(foreseen)).isEqualTo(Map.of(H1, 0, H2, 3));
@@ -120,14 +120,14 @@ class ForecastTest {
         lose(H2);
         apply(new RegisterHost(H2, POOL, "agent-2", "h2:3389", HostSettings.DEFAULTS));
 
-        Foreseen foreseen = foreseen(new Question(List.of(new Supposition.HostLost(H1)), true, Optional.empty()));
+        ForecastResult foreseen = foreseen(new Question(List.of(new Supposition.HostLost(H1)), true, Optional.empty()));
 
         assertThat(foreseen.granted()).isEqualTo(Map.of(DecisionRule.PLACED, 2));
     }
 
     @Test
     void leavesTheSeatsOfALostHostTakenWhileItsUsersAreAway() {
-        Foreseen foreseen = foreseen(question(Optional.empty(), new Supposition.HostLost(H1)));
+        ForecastResult foreseen = foreseen(question(Optional.empty(), new Supposition.HostLost(H1)));
 
         assertThat(taken(foreseen)).isEqualTo(Map.of(H1, 2, H2, 1));
         assertThat(foreseen.granted()).isEmpty();
@@ -135,7 +135,7 @@ class ForecastTest {
 
     @Test
     void countsWhomAStormWouldLeaveOutsideAndSaysWhy() {
-        Foreseen foreseen = foreseen(question(Optional.of(new Logons(logon("storm"), 5_000))));
+        ForecastResult foreseen = foreseen(question(Optional.of(new Logons(logon("storm"), 5_000))));
 
         assertThat(foreseen.granted()).isEqualTo(Map.of(DecisionRule.PLACED, 3));
         assertThat(foreseen.refused()).isEqualTo(Map.of(RefusalReason.NO_SEAT, 4_997));
@@ -157,10 +157,11 @@ class ForecastTest {
                 new Filter(List.of(), FilterEffect.DENY),
                 open.routes(),
                 open.labels(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         apply(new UpdateResource(DESK, Optional.empty(), closed));
 
-        Foreseen foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));
+        ForecastResult foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));
 
         assertThat(foreseen.refused()).isEqualTo(Map.of(RefusalReason.ACCESS_DENIED, 1));
         assertThat(foreseen.decision().orElseThrow().rule()).isEqualTo(DecisionRule.ACCESS_DENIED);
@@ -168,7 +169,7 @@ class ForecastTest {
 
     @Test
     void placesNobodyOnAHostThatIsSupposedToDrain() {
-        Foreseen foreseen = foreseen(question(
+        ForecastResult foreseen = foreseen(question(
                 Optional.of(new Logons(logon("storm"), 2)), new Supposition.LogonsControlled(H2, LogonControl.DRAIN)));
 
         assertThat(taken(foreseen)).isEqualTo(Map.of(H1, 3, H2, 1));
@@ -177,7 +178,7 @@ class ForecastTest {
 
     @Test
     void placesByTheSupposedMethod() {
-        Foreseen foreseen = foreseen(question(
+        ForecastResult foreseen = foreseen(question(
                 Optional.of(new Logons(logon("dave"), 1)),
                 new Supposition.MethodChanged(POOL, BalancingMethod.DEPTH_FIRST)));
 
@@ -201,7 +202,7 @@ class ForecastTest {
                 old.routes());
         apply(new UpdatePool(POOL, Optional.empty(), "", dedicated));
 
-        Foreseen foreseen = foreseen(question(
+        ForecastResult foreseen = foreseen(question(
                 Optional.of(new Logons(logon("dave"), 1)),
                 new Supposition.MethodChanged(POOL, BalancingMethod.DEPTH_FIRST)));
 
@@ -215,7 +216,7 @@ class ForecastTest {
                 old.method(), old.counters(), old.sessions(), old.hosts(), old.ticketLifetime(), 2, old.routes());
         apply(new UpdatePool(POOL, Optional.empty(), "", guarded));
 
-        Foreseen foreseen = foreseen(question(
+        ForecastResult foreseen = foreseen(question(
                 Optional.of(new Logons(logon("storm"), 2)), new Supposition.LogonsControlled(H2, LogonControl.DRAIN)));
 
         assertThat(taken(foreseen)).isEqualTo(Map.of(H1, 3, H2, 1));
@@ -223,7 +224,7 @@ class ForecastTest {
 
     @Test
     void givesAUserTheSessionThatIsThere() {
-        Foreseen foreseen = foreseen(question(Optional.of(new Logons(logon("alice"), 1))));
+        ForecastResult foreseen = foreseen(question(Optional.of(new Logons(logon("alice"), 1))));
 
         assertThat(foreseen.granted()).isEqualTo(Map.of(DecisionRule.EXISTING_SESSION, 1));
     }
@@ -242,20 +243,20 @@ class ForecastTest {
     void refusesAStormBeyondAllMeasure() {
         AssignSession logon = logon("storm");
 
-        assertThatThrownBy(() -> new Logons(logon, Logons.MOST + 1))
+        assertThatThrownBy(() -> new Logons(logon, Logons.MAX + 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("found 100001");
     }
 
-    private Foreseen foreseen(Question question) {
-        return (Foreseen) Forecast.of(broker.image(), question);
+    private ForecastResult foreseen(Question question) {
+        return (ForecastResult) Forecast.of(broker.image(), question);
     }
 
     private static Question question(Optional<Logons> logons, Supposition... suppositions) {
         return new Question(List.of(suppositions), false, logons);
     }
 
-    private static Map<HostId, Integer> taken(Foreseen foreseen) {
+    private static Map<HostId, Integer> taken(ForecastResult foreseen) {
         Map<HostId, Integer> taken = new TreeMap<>();
         foreseen.hosts().forEach(host -> taken.put(host.after().id(), host.takenAfter()));
         return taken;

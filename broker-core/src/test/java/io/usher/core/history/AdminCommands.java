@@ -22,6 +22,7 @@ import io.usher.core.command.UpdateBroker;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.command.UpdateResource;
+import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
@@ -57,6 +58,7 @@ import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.resource.RouteKind;
+import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.session.OverLimitPolicy;
 import io.usher.core.model.session.ReconnectMatch;
@@ -89,6 +91,12 @@ final class AdminCommands {
 
     private FeatureLevel featureLevel() {
         return chance.percent(25) ? FeatureLevel.LAUNCHES : new FeatureLevel(chance.between(1, 4));
+    }
+
+    Command updateSecuritySettings(BrokerView view) {
+        return new UpdateSecuritySettings(
+                expected(view.site().map(Site::changed)),
+                view.securitySettings().withStrict(chance.percent(60)));
     }
 
     Command updateSite(BrokerView view) {
@@ -291,7 +299,8 @@ final class AdminCommands {
                 chance.percent(60) ? Filter.NONE : filters.filter(),
                 routes(),
                 new LabelChoices(chance).policy(),
-                chance.percent(3) ? Optional.of(new Icon("mail")) : Optional.empty());
+                chance.percent(3) ? Optional.of(new Icon("mail")) : Optional.empty(),
+                chance.percent(3) ? List.of(Transfer.FILES_FROM_HOST) : List.of());
     }
 
     private List<Route> routes() {

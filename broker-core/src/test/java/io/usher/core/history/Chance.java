@@ -17,8 +17,8 @@ final class Chance {
     }
 
     /** Both ends included. */
-    int between(int least, int most) {
-        return least + random.nextInt(most - least + 1);
+    int between(int min, int max) {
+        return min + random.nextInt(max - min + 1);
     }
 
     <T> T oneOf(List<T> choices) {

@@ -17,7 +17,7 @@ final class ChangesAreOnRecord implements Invariant {
     public void check(Transition t) {
         List<AuditEntry> before = t.before().security().audit();
         List<AuditEntry> after = t.after().security().audit();
-        boolean isChange = !t.step().command().isEveryday()
+        boolean isChange = !t.step().command().isExemptFromAudit()
                 && t.outcome().reply() instanceof Answer
                 && !t.outcome().events().isEmpty();
         if (!isChange) {

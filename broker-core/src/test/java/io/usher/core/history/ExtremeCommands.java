@@ -1,6 +1,7 @@
 package io.usher.core.history;
 
 import io.usher.core.command.Command;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
@@ -89,10 +90,14 @@ final class ExtremeCommands {
     }
 
     /** In every second step, another command; late in the history, also a clock that is out by ages. */
-    Step instead(Step usual, BrokerView view) {
-        LogTime time = ++steps > 300 && chance.percent(2) ? new LogTime(Long.MAX_VALUE) : usual.proposed();
-        Command command = chance.percent(50) ? any(view) : usual.command();
-        return new Step(usual.position(), time, usual.request(), command);
+    Step instead(Step normal, BrokerView view) {
+        LogTime time = ++steps > 300 && chance.percent(2) ? new LogTime(Long.MAX_VALUE) : normal.proposed();
+        Command command = chance.percent(50) ? any(view) : normal.command();
+        if (command instanceof SetLogTime) {
+            // The invariants compare times across steps, so they could not judge a step of log time.
+            command = new SetLogTime(time.max(view.now()));
+        }
+        return new Step(normal.position(), time, normal.request(), command);
     }
 
     private Command any(BrokerView view) {

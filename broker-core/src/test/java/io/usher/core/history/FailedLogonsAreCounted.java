@@ -56,7 +56,7 @@ final class FailedLogonsAreCounted implements Invariant {
     private static boolean hasTurnedAway(Transition t, Host host) {
         return t.before().sessions().stream()
                 .filter(session -> session.host().equals(host.id()))
-                .anyMatch(session -> Unserved.isToldOf(t, session));
+                .anyMatch(session -> Unserved.isReported(t, session));
     }
 
     private static int failed(Transition t, Host host) {

@@ -55,7 +55,8 @@ final class FilterCommands {
                 mayWait,
                 mayWait.isEmpty() && chance.percent(20),
                 groups.isEmpty() && chance.percent(40),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     Command createFolder() {

@@ -92,11 +92,11 @@ final class History {
     static String transcript(StateImage start, List<Step> steps) {
         Broker broker = Broker.restore(start);
         return steps.stream()
-                .map(step -> "> " + StepText.write(step) + "\n" + told(broker, step))
+                .map(step -> "> " + StepText.write(step) + "\n" + describe(broker, step))
                 .collect(joining());
     }
 
-    private static String told(Broker broker, Step step) {
+    private static String describe(Broker broker, Step step) {
         try {
             return OutcomeText.lines(step.applyTo(broker)).stream()
                     .map(line -> line + "\n")

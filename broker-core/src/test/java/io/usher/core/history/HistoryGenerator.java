@@ -5,12 +5,14 @@ import io.usher.core.command.DisconnectSession;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.ReviewScaling;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
+import io.usher.core.state.Limits;
 import io.usher.core.transcript.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Invents one step after the other, each with an eye on the state as it is. The same seed gives the same history. */
 public final class HistoryGenerator {
@@ -41,7 +44,7 @@ public final class HistoryGenerator {
         AdminCommands admin = new AdminCommands(chance);
         HostCommands hosts = new HostCommands(chance, admin);
         FilterCommands filters = new FilterCommands(chance);
-        everyday(hosts, filters);
+        routine(hosts, filters);
         administration(admin, hosts);
         folders(filters);
         add(4, new SettingsCommands(chance, admin, filters)::next);
@@ -52,6 +55,11 @@ public final class HistoryGenerator {
         Names.HOSTS.forEach(host -> opening.add(view -> hosts.registerHost(view, host)));
         Names.FOLDERS.forEach(folder -> opening.add(view -> filters.createFolder()));
         Names.RESOURCES.forEach(resource -> opening.add(view -> admin.createResource(resource)));
+        if (chance.percent(15)) {
+            // One login more than a person may have; single steps would never get there.
+            IntStream.rangeClosed(0, Limits.LOGINS_OF_USER)
+                    .forEach(login -> opening.add(view -> JoinTokenCommands.renewalOfLogin(view, login)));
+        }
     }
 
     /** The next step of a broker in this state. */
@@ -75,7 +83,7 @@ public final class HistoryGenerator {
         return step;
     }
 
-    private void everyday(HostCommands hosts, FilterCommands filters) {
+    private void routine(HostCommands hosts, FilterCommands filters) {
         add(36, view -> filters.assignSession());
         add(12, new LaunchCommands(chance)::askAgain);
         add(15, hosts::redeemTicket);
@@ -118,6 +126,7 @@ public final class HistoryGenerator {
         add(3, view -> admin.createResource(chance.oneOf(Names.RESOURCES)));
         add(1, view -> admin.deleteResource());
         add(1, admin::updateSite);
+        add(1, admin::updateSecuritySettings);
         add(1, view -> admin.raiseFeatureLevel());
         add(1, view -> admin.foundSite());
         add(1, view -> admin.registerBroker());
@@ -129,7 +138,13 @@ public final class HistoryGenerator {
         add(1, view -> admin.grantRole());
         add(1, view -> admin.revokeRole());
         add(2, new JoinTokenCommands(chance)::next);
+        // The invariants compare times across steps, so they could not judge a step of log time.
+        add(1, view -> new SetLogTime(clock.max(view.now())));
+        add(2, new RotationCommands(chance)::next);
+        add(3, new FactorCommands(chance)::next);
+        add(1, view -> AcmeCommands.next(chance));
         add(3, view -> new SignInCommands(chance).next());
+        add(1, view -> new SignInCommands(chance).recordLogon(view));
     }
 
     private void folders(FilterCommands filters) {
@@ -156,13 +171,19 @@ public final class HistoryGenerator {
 
     /** A retry, or a caller that uses an id for something else. */
     private Step again(Step earlier, BrokerView view) {
-        Command command = chance.percent(80) ? earlier.command() : anyCommand(view);
+        boolean isSame = chance.percent(80) && !(earlier.command() instanceof SetLogTime);
+        Command command = isSame ? earlier.command() : anyCommand(view);
         return new Step(last, clock, earlier.request(), command);
     }
 
     private LogPosition nextPosition(BrokerView view) {
         LogPosition before = last.compareTo(view.applied()) > 0 ? last : view.applied();
-        return before.index() > 0 && chance.percent(30)
+        boolean wasTimeSet = view.security()
+                .latestAudit()
+                .filter(entry ->
+                        entry.position().equals(before) && entry.command().equals("SetLogTime"))
+                .isPresent();
+        return before.index() > 0 && chance.percent(30) && !wasTimeSet
                 ? new LogPosition(before.index(), before.ordinal() + 1)
                 : new LogPosition(before.index() + chance.between(1, 3), 0);
     }
@@ -175,7 +196,7 @@ public final class HistoryGenerator {
         if (kind <= 43) {
             return new LogTime(Math.max(0, clock.epochMillis() - chance.between(1, 10_000)));
         }
-        int most = kind <= 85 ? 500 : kind <= 97 ? 5_000 : kind <= 99 ? 40_000 : 1_000_000;
-        return new LogTime(clock.epochMillis() + chance.between(1, most));
+        int max = kind <= 85 ? 500 : kind <= 97 ? 5_000 : kind <= 99 ? 40_000 : 1_000_000;
+        return new LogTime(clock.epochMillis() + chance.between(1, max));
     }
 }

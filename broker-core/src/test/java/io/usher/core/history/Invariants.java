@@ -29,7 +29,7 @@ final class Invariants {
                 new ChangesAreOnRecord(),
                 new ActionsAreSettledOnce(),
                 new AdviceIsHeldAndNotRepeated(),
-                new NotificationsAreToldOnce(),
+                new NotificationsAreSentOnce(),
                 new FencesRise(),
                 new BoundHostsAreOnesOwn(),
                 new RequiredLabelsAreMet(),

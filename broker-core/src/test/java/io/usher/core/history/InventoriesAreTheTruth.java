@@ -89,6 +89,6 @@ final class InventoriesAreTheTruth implements Invariant {
                 Transition.session(image, action.session().orElseThrow()).orElseThrow();
         boolean there = session.state() == SessionState.ACTIVE || session.state() == SessionState.IDLE;
         return Optional.of(new Order(action.session(), session.status().hostKey(), order, Optional.of(action.order())))
-                .filter(told -> there);
+                .filter(reported -> there);
     }
 }

@@ -2,7 +2,9 @@ package io.usher.core.history;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.CreateJoinToken;
+import io.usher.core.command.MoveHost;
 import io.usher.core.command.RedeemJoinToken;
+import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeJoinToken;
 import io.usher.core.model.LogPosition;
@@ -21,6 +23,7 @@ import java.util.Optional;
 final class JoinTokenCommands {
 
     private static final List<String> SECRETS = List.of("a".repeat(64), "b".repeat(64));
+    private static final List<String> KEYS = List.of("1".repeat(64), "2".repeat(64));
 
     private final Chance chance;
 
@@ -29,7 +32,13 @@ final class JoinTokenCommands {
     }
 
     Command next(BrokerView view) {
-        int kind = chance.between(1, 10);
+        int kind = chance.between(1, 14);
+        if (kind == 14) {
+            return new MoveHost(chance.oneOf(Names.HOSTS), chance.oneOf(Names.POOLS));
+        }
+        if (kind > 10) {
+            return renewal(view);
+        }
         if (kind <= 4) {
             return new CreateJoinToken(
                     settings(),
@@ -41,7 +50,26 @@ final class JoinTokenCommands {
         }
         LogPosition id = id(view);
         Optional<PoolId> pool = chance.percent(50) ? Optional.empty() : Optional.of(chance.oneOf(Names.POOLS));
-        return kind == 5 ? new RevokeJoinToken(id) : new RedeemJoinToken(id, chance.oneOf(SECRETS), joiner(), pool);
+        Optional<String> key = chance.percent(30) ? Optional.empty() : Optional.of(chance.oneOf(KEYS));
+        return kind == 5
+                ? new RevokeJoinToken(id)
+                : new RedeemJoinToken(id, chance.oneOf(SECRETS), joiner(), pool, key);
+    }
+
+    private Command renewal(BrokerView view) {
+        return new RenewCertificate(
+                chance.oneOf(List.of(JoinPurpose.values())),
+                joiner(),
+                chance.oneOf(KEYS),
+                chance.percent(50) ? view.now() : LogTime.ZERO,
+                chance.oneOf(KEYS),
+                "");
+    }
+
+    /** The first renewal of one of alice's logins, each of which has its own key. */
+    static Command renewalOfLogin(BrokerView view, int login) {
+        String key = Integer.toHexString(0x10 + login).repeat(32);
+        return new RenewCertificate(JoinPurpose.USER, "alice", key, view.now(), key, "");
     }
 
     private String joiner() {

@@ -71,7 +71,8 @@ final class LaunchCommands {
                 !returns && chance.percent(40) ? Optional.of(Duration.ofSeconds(40)) : Optional.empty(),
                 false,
                 false,
-                returns ? Optional.of(new ReturnTarget(session.id(), chance.percent(50))) : Optional.empty());
+                returns ? Optional.of(new ReturnTarget(session.id(), chance.percent(50))) : Optional.empty(),
+                List.of());
     }
 
     private boolean isAllowed(BrokerView view) {

@@ -35,7 +35,8 @@ final class LeasesEndInTime implements Invariant {
             assertThat(expired.loggedOff())
                     .isEqualTo(t.sessions(SessionChange.ACTION_REQUESTED).size());
             if (expired.loggedOff() < command.limit()) {
-                assertThat(t.after().sessions()).noneMatch(session -> isDue(t.after(), session, t));
+                assertThat(t.after().sessions())
+                        .noneMatch(session -> isDue(t.after(), session, t) && !isDueOnlySinceItsRelease(session, t));
             }
             assertThat(t.events(ActionChanged.class))
                     .filteredOn(event -> event.action().outcome().state() == ActionState.TIMED_OUT)
@@ -62,6 +63,13 @@ final class LeasesEndInTime implements Invariant {
                         .isEmpty();
             }
         }
+    }
+
+    /** A reservation postpones the log-off, so the command that releases it leaves the log-off to the next one. */
+    private static boolean isDueOnlySinceItsRelease(Session session, Transition t) {
+        return t.sessions(SessionChange.RELEASED).contains(session)
+                && !isDue(
+                        t.before(), Transition.session(t.before(), session.id()).orElseThrow(), t);
     }
 
     /** Whether it should be logged off because nobody works in it. */

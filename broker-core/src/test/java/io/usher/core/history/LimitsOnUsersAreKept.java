@@ -54,14 +54,14 @@ final class LimitsOnUsersAreKept implements Invariant {
                 .findFirst()
                 .orElseThrow();
         assertThat(NaiveLimits.users(t.after(), resource)).contains(command.user());
-        int most = resource.settings().limit().concurrentUserLimit();
+        int max = resource.settings().limit().concurrentUserLimit();
         boolean isNewUser = !NaiveLimits.users(t.before(), resource).contains(command.user());
-        if (most > 0
+        if (max > 0
                 && isNewUser
                 && resource.settings().limit().overConcurrentUserLimit().refuses()) {
             assertThat(NaiveLimits.users(t.after(), resource))
                     .as("users of %s", resource.id())
-                    .hasSizeLessThanOrEqualTo(most);
+                    .hasSizeLessThanOrEqualTo(max);
         }
     }
 }

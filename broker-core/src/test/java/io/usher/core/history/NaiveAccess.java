@@ -114,21 +114,21 @@ final class NaiveAccess {
         };
     }
 
-    private static boolean isLike(String pattern, String told) {
+    private static boolean isLike(String pattern, String actual) {
         String regex = Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q");
-        return !told.isEmpty()
+        return !actual.isEmpty()
                 && Pattern.compile(regex, Pattern.CASE_INSENSITIVE)
-                        .matcher(told)
+                        .matcher(actual)
                         .matches();
     }
 
-    private static boolean isIn(String network, String told) {
-        if (!told.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
+    private static boolean isIn(String network, String actual) {
+        if (!actual.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
             return false;
         }
         String[] parts = network.split("/", -1);
         byte[] base = address(parts[0]);
-        byte[] found = address(told);
+        byte[] found = address(actual);
         if (base.length != found.length) {
             return false;
         }

@@ -63,6 +63,9 @@ final class NaiveAssignment {
         if (word.filter(said -> said.endsWith("DENY")).isPresent()) {
             return new Refused(RefusalReason.ACCESS_DENIED);
         }
+        if (!command.blockedTransfers().containsAll(resource.get().settings().blockedTransfers())) {
+            return new Refused(RefusalReason.BROWSER_REQUIRED);
+        }
         if (command.returnTo().isPresent()) {
             return returning(image, command, resource.get(), now);
         }

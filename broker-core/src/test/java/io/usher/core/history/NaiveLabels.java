@@ -29,9 +29,9 @@ final class NaiveLabels {
         List<Found> suitable = suitable(image, pool, resource, command.user());
         boolean isAnySound = suitable.stream().anyMatch(found -> found.verdict() == Verdict.ELIGIBLE);
         boolean mustBeSound = isAnySound && Recount.decidesAnew(image);
-        for (Label wish : preferences(image, resource, command.client())) {
+        for (Label preferred : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()
-                    .filter(found -> labels(image, found.host()).contains(wish))
+                    .filter(found -> labels(image, found.host()).contains(preferred))
                     .toList();
             if (better.stream()
                     .filter(found -> !mustBeSound || found.verdict() == Verdict.ELIGIBLE)
@@ -73,8 +73,8 @@ final class NaiveLabels {
         }
         preferences.addAll(policy.preferredLabels());
         // What is said about by a requirement is met by all or by none.
-        preferences.removeIf(wish ->
-                policy.requiredLabels().stream().anyMatch(label -> label.key().equals(wish.key())));
+        preferences.removeIf(preferred ->
+                policy.requiredLabels().stream().anyMatch(label -> label.key().equals(preferred.key())));
         return preferences;
     }
 

@@ -39,11 +39,11 @@ final class NaiveLimits {
 
     boolean userIsKeptFromResource() {
         SortedSet<UserName> users = users(image, resource);
-        int most = resource.settings().limit().concurrentUserLimit();
+        int max = resource.settings().limit().concurrentUserLimit();
         return !users.contains(user)
                 && isRefusing(resource.settings().limit().overConcurrentUserLimit())
-                && most != 0
-                && users.size() >= most;
+                && max != 0
+                && users.size() >= max;
     }
 
     static SortedSet<UserName> users(StateImage image, Resource resource) {

@@ -21,14 +21,14 @@ import java.util.Optional;
 /** The queue as the documents tell it, looked through from the beginning. */
 final class NaiveQueue {
 
-    private static final int MOST_OF_USER = 8;
+    private static final int MAX_PER_USER = 8;
 
     private NaiveQueue() {}
 
     /** Who waits for a seat in a pool: first places before second ones, then in order of arrival. */
     static List<QueueEntry> of(StateImage image, PoolId pool) {
         List<QueueEntry> queue = new ArrayList<>();
-        for (int turn = 0; queue.size() < image.waiting().entries().size() && turn < MOST_OF_USER; turn++) {
+        for (int turn = 0; queue.size() < image.waiting().entries().size() && turn < MAX_PER_USER; turn++) {
             for (QueueEntry entry : image.waiting().entries()) {
                 if (entry.turn() == turn
                         && resource(image, entry).settings().pools().contains(pool)) {
@@ -141,7 +141,7 @@ final class NaiveQueue {
                 .filter(entry -> entry.user().equals(command.user()))
                 .sorted(Comparator.comparing(QueueEntry::id))
                 .toList();
-        return own.size() >= MOST_OF_USER
+        return own.size() >= MAX_PER_USER
                 && own.stream().noneMatch(entry -> entry.resource().equals(command.resource()));
     }
 

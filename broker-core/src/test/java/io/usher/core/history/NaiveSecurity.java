@@ -1,23 +1,42 @@
 package io.usher.core.history;
 
+import io.usher.core.event.AccountsLinked;
+import io.usher.core.event.BrowserForgotten;
+import io.usher.core.event.BrowserLearned;
 import io.usher.core.event.Event;
 import io.usher.core.event.EventHandler;
+import io.usher.core.event.RenewalConfirmed;
+import io.usher.core.event.RotationChanged;
+import io.usher.core.event.SignInChanged;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.authority.RenewedKey;
+import io.usher.core.model.authority.Rotation;
+import io.usher.core.model.factor.SignInFactor;
+import io.usher.core.model.factor.UserFactors;
+import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.security.Enrollment;
+import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.state.SecurityImage;
 import io.usher.core.state.StateImage;
+import io.usher.core.state.factor.FactorImage;
+import io.usher.core.state.table.RotationImage;
 import io.usher.core.transcript.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The part of {@link NaiveTables} about roles, tokens, sign-ins and the audit trail. */
 abstract class NaiveSecurity implements EventHandler {
@@ -28,14 +47,30 @@ abstract class NaiveSecurity implements EventHandler {
     private final SortedMap<LogPosition, JoinToken> joinTokens;
     private final List<SignIn> signIns;
     private final List<KnownGroups> knownGroups;
+    private final List<KnownBrowser> knownBrowsers;
+    private final List<LinkedAccount> linkedAccounts;
+    private final SortedMap<LogPosition, UserFactors> userFactors;
+    private final SortedMap<LogPosition, SignInFactor> signInFactors;
+    private final List<Enrollment> enrollments;
+    private Optional<Rotation> rotation;
+    private final List<RenewedKey> renewed;
+    private final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
 
     NaiveSecurity(SecurityImage image) {
+        image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
         roles = new ArrayList<>(image.roles());
         audit = new ArrayList<>(image.audit());
         revoked = new ArrayList<>(image.revoked());
         joinTokens = NaiveTables.table(image.joinTokens(), JoinToken::id);
         signIns = new ArrayList<>(image.signIns());
         knownGroups = new ArrayList<>(image.knownGroups());
+        knownBrowsers = new ArrayList<>(image.knownBrowsers());
+        linkedAccounts = new ArrayList<>(image.linkedAccounts());
+        userFactors = NaiveTables.table(image.factors().users(), UserFactors::id);
+        signInFactors = NaiveTables.table(image.factors().signIns(), SignInFactor::signIn);
+        enrollments = new ArrayList<>(image.enrollments());
+        rotation = image.rotation().latest();
+        renewed = new ArrayList<>(image.rotation().renewed());
     }
 
     /** Takes the entry over that the step left, if it left one: what is in it has its own invariant. */
@@ -48,13 +83,35 @@ abstract class NaiveSecurity implements EventHandler {
 
     SecurityImage security() {
         return new SecurityImage(
-                roles, audit, AuditForgotten.NONE, List.copyOf(joinTokens.values()), revoked, signIns, knownGroups);
+                roles,
+                audit,
+                AuditForgotten.NONE,
+                List.copyOf(joinTokens.values()),
+                revoked,
+                signIns,
+                knownGroups,
+                knownBrowsers,
+                linkedAccounts,
+                enrollments,
+                List.copyOf(acmeChallenges.values()),
+                new FactorImage(List.copyOf(userFactors.values()), List.copyOf(signInFactors.values())),
+                new RotationImage(rotation, renewed));
     }
 
     @Override
     public void handle(Event.RoleGranted event) {
         roles.add(event.grant());
         roles.sort(Comparator.comparing(RoleGrant::identity).thenComparing(RoleGrant::role));
+    }
+
+    @Override
+    public void handle(Event.AcmeChallengeCreated event) {
+        acmeChallenges.put(event.challenge().name(), event.challenge());
+    }
+
+    @Override
+    public void handle(Event.AcmeChallengeRemoved event) {
+        acmeChallenges.remove(event.name());
     }
 
     @Override
@@ -69,6 +126,23 @@ abstract class NaiveSecurity implements EventHandler {
         revoked.removeIf(other -> other.until().epochMillis() <= over
                 || (other.name() + " " + other.unit()).equals(holder.name() + " " + holder.unit()));
         revoked.add(holder);
+    }
+
+    @Override
+    public void handle(Event.EnrollmentChanged event) {
+        Enrollment next = event.enrollment();
+        enrollments.removeIf(other -> other.purpose() == next.purpose()
+                && other.name().equals(next.name())
+                && (next.purpose() != JoinPurpose.USER || other.keySha256().equals(next.keySha256())));
+        enrollments.add(next);
+        enrollments.sort(Comparator.comparing(Enrollment::purpose)
+                .thenComparing(Enrollment::name)
+                .thenComparing(known -> known.keySha256().orElse("")));
+    }
+
+    @Override
+    public void handle(Event.EnrollmentForgotten event) {
+        enrollments.remove(event.enrollment());
     }
 
     @Override
@@ -87,7 +161,32 @@ abstract class NaiveSecurity implements EventHandler {
     }
 
     @Override
+    public void handle(Event.SecondFactorsChanged event) {
+        userFactors.put(event.factors().id(), event.factors());
+    }
+
+    @Override
+    public void handle(Event.SignInFactorChanged event) {
+        signInFactors.put(event.progress().signIn(), event.progress());
+    }
+
+    @Override
+    public void handle(Event.SignInEvent event) {
+        if (event instanceof SignInChanged e) {
+            signIns.replaceAll(signIn -> signIn.id().equals(e.signIn().id()) ? e.signIn() : signIn);
+        } else if (event instanceof BrowserLearned e) {
+            knownBrowsers.add(e.known());
+        } else if (event instanceof BrowserForgotten e) {
+            knownBrowsers.removeIf(known -> known.id().equals(e.known()));
+        } else if (event instanceof AccountsLinked e) {
+            linkedAccounts.removeIf(linked -> e.removed().contains(linked.id()));
+            e.added().ifPresent(linkedAccounts::add);
+        }
+    }
+
+    @Override
     public void handle(Event.SignInRemoved event) {
+        signInFactors.remove(event.signIn());
         signIns.removeIf(signIn -> signIn.id().equals(event.signIn()));
     }
 
@@ -99,5 +198,17 @@ abstract class NaiveSecurity implements EventHandler {
     @Override
     public void handle(Event.GroupsForgotten event) {
         knownGroups.removeIf(known -> known.id().equals(event.known()));
+    }
+
+    @Override
+    public void handle(RotationChanged event) {
+        rotation = Optional.of(event.rotation());
+        renewed.clear();
+    }
+
+    @Override
+    public void handle(RenewalConfirmed event) {
+        renewed.add(event.key());
+        renewed.sort(Comparator.comparing(RenewedKey::keySha256));
     }
 }

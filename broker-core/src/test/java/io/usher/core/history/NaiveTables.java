@@ -114,7 +114,7 @@ final class NaiveTables extends NaiveSecurity {
     StateImage image(LogPosition applied, LogTime now, List<UsageHistory> usage) {
         drop(Limits.ENDED_SESSIONS, false);
         dropActions();
-        drop(Limits.UNTOLD_SESSIONS, true);
+        drop(Limits.UNCONFIRMED_ENDED_SESSIONS, true);
         while (decisions.size() > Limits.DECISIONS) {
             decisions.remove(decisions.firstKey());
         }
@@ -144,13 +144,13 @@ final class NaiveTables extends NaiveSecurity {
                 usage);
     }
 
-    private void drop(int most, boolean untold) {
+    private void drop(int max, boolean unconfirmed) {
         List<Session> oldestFirst = ended.values().stream()
-                .filter(session -> session.status().action().isPresent() == untold)
+                .filter(session -> session.status().action().isPresent() == unconfirmed)
                 .sorted(Comparator.comparing(Session::changed).thenComparing(Session::id))
                 .toList();
         oldestFirst.stream()
-                .limit(Math.max(0, oldestFirst.size() - most))
+                .limit(Math.max(0, oldestFirst.size() - max))
                 .forEach(session -> ended.remove(session.id()));
     }
 

@@ -33,7 +33,7 @@ final class NotificationCommands {
         if (kind == 4) {
             return new DeleteNotificationRule(rule());
         }
-        return kind <= 15 ? new ReviewNotificationRule(rule()) : told(view);
+        return kind <= 15 ? new ReviewNotificationRule(rule()) : delivery(view);
     }
 
     private NotificationCondition condition() {
@@ -44,7 +44,7 @@ final class NotificationCommands {
                 Duration.ofSeconds(chance.between(0, 10)));
     }
 
-    private Command told(BrokerView view) {
+    private Command delivery(BrokerView view) {
         List<Notification> latest = new ArrayList<>(view.notifications().latest());
         LogPosition position =
                 latest.isEmpty() ? new LogPosition(1, 0) : chance.oneOf(latest).position();

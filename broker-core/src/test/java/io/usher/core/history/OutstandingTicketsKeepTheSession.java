@@ -30,7 +30,7 @@ final class OutstandingTicketsKeepTheSession implements Invariant {
         boolean mayArrive = !grant.redeemed()
                 && grant.incarnation().equals(host.incarnation())
                 && grant.leaseEnds().isAfter(t.outcome().time());
-        if (mayArrive && !Unserved.isToldOf(t, before)) {
+        if (mayArrive && !Unserved.isReported(t, before)) {
             assertThat(before.isLoggingOff()).as("order to end %s", ended.id()).isTrue();
             SessionAction order = before.status().action().orElseThrow();
             assertThat(order.requested()).isLessThanOrEqualTo(inventory.ordersDone());

@@ -69,9 +69,9 @@ class RandomHistoryTest {
     @Test
     void everythingHoldsWhateverCommandsCarry() {
         LongStream.rangeClosed(1, HISTORIES / 2).forEach(seed -> {
-            HistoryGenerator usual = new HistoryGenerator(seed);
+            HistoryGenerator normal = new HistoryGenerator(seed);
             ExtremeCommands extreme = new ExtremeCommands(seed);
-            failureOf(StateImage.EMPTY, view -> extreme.instead(usual.next(view), view), STEPS, Invariants::all)
+            failureOf(StateImage.EMPTY, view -> extreme.instead(normal.next(view), view), STEPS, Invariants::all)
                     .ifPresent(Assertions::fail);
         });
     }

@@ -23,7 +23,7 @@ final class RankingsMatchASearch implements Invariant {
         // All that are asked for cost too much after each step; what is wrong stays wrong.
         if (t.step().position().index() % 7 == 0) {
             t.after().resources().stream()
-                    .flatMap(resource -> resource.settings().labels().wishes(Optional.of("east")).stream())
+                    .flatMap(resource -> resource.settings().labels().labelSets(Optional.of("east")).stream())
                     .distinct()
                     .forEach(labels -> checkNarrowed(t, labels));
         }

@@ -26,9 +26,9 @@ final class RulesAreAskedInOrder implements Invariant {
                     .findFirst()
                     .orElseThrow();
             List<FilterFinding> filters = recorded.decision().filters();
-            Optional<String> told =
+            Optional<String> explained =
                     filters.isEmpty() ? Optional.empty() : Optional.of(text(filters.get(filters.size() - 1)));
-            assertThat(told)
+            assertThat(explained)
                     .isEqualTo(NaiveAccess.lastWord(
                             t.before(), resource, command, t.outcome().time().epochMillis()));
         }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 final class Shrinker {
 
     // A history that does not get short within these is told as it is.
-    private static final int MOST_TRIALS = 3_000;
+    private static final int MAX_TRIALS = 3_000;
 
     private int trials;
 
@@ -20,7 +20,7 @@ final class Shrinker {
     <T> List<T> shrink(List<T> failing, Predicate<List<T>> fails) {
         List<T> shortest = List.copyOf(failing);
         int chunk = Math.max(1, shortest.size() / 2);
-        while (trials < MOST_TRIALS) {
+        while (trials < MAX_TRIALS) {
             List<T> shorter = withoutChunks(shortest, chunk, fails);
             boolean shrank = shorter.size() < shortest.size();
             shortest = shorter;
@@ -35,7 +35,7 @@ final class Shrinker {
     private <T> List<T> withoutChunks(List<T> list, int chunk, Predicate<List<T>> fails) {
         List<T> shortest = list;
         int end = shortest.size();
-        while (end > 0 && trials < MOST_TRIALS) {
+        while (end > 0 && trials < MAX_TRIALS) {
             int start = Math.max(0, end - chunk);
             List<T> candidate = new ArrayList<>(shortest.subList(0, start));
             candidate.addAll(shortest.subList(end, shortest.size()));

@@ -10,11 +10,11 @@ final class TablesAreBounded implements Invariant {
 
     @Override
     public void check(Transition t) {
-        long untold = t.after().ended().stream()
+        long unconfirmed = t.after().ended().stream()
                 .filter(session -> session.status().action().isPresent())
                 .count();
-        assertThat(untold).isLessThanOrEqualTo(Limits.UNTOLD_SESSIONS);
-        assertThat(t.after().ended().size() - untold).isLessThanOrEqualTo(Limits.ENDED_SESSIONS);
+        assertThat(unconfirmed).isLessThanOrEqualTo(Limits.UNCONFIRMED_ENDED_SESSIONS);
+        assertThat(t.after().ended().size() - unconfirmed).isLessThanOrEqualTo(Limits.ENDED_SESSIONS);
         assertThat(t.after().decisions()).hasSizeLessThanOrEqualTo(Limits.DECISIONS);
         assertThat(t.after().answers()).hasSizeLessThanOrEqualTo(Limits.ANSWERS);
         assertThat(t.after().bindings()).hasSizeLessThanOrEqualTo(Limits.BINDINGS);

@@ -34,9 +34,9 @@ final class TicketsFitTheSession implements Invariant {
             assertThat(granted.fence()).isEqualTo(grant.fence());
             assertThat(granted.expires()).isEqualTo(grant.expires());
             assertThat(grant.expires()).isEqualTo(t.outcome().time().plus(pool.ticketLifetime()));
-            LogTime usual = grant.expires().plus(lostAfter);
+            LogTime normal = grant.expires().plus(lostAfter);
             LogTime held = t.outcome().time().plus(pool.sessions().prelaunchHold());
-            assertThat(grant.leaseEnds()).isEqualTo(grant.prelaunched() && held.isAfter(usual) ? held : usual);
+            assertThat(grant.leaseEnds()).isEqualTo(grant.prelaunched() && held.isAfter(normal) ? held : normal);
             checkPrelaunch(t, session);
             assertThat(grant.redeemed()).isFalse();
             assertThat(grant.request()).isEqualTo(t.answeredRequest());

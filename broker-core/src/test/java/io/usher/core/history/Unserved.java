@@ -10,7 +10,7 @@ final class Unserved {
     private Unserved() {}
 
     /** Whether the host said in this step that it could not let the user in, to brokers that believe it. */
-    static boolean isToldOf(Transition t, Session before) {
+    static boolean isReported(Transition t, Session before) {
         return !t.isRepeated()
                 && Recount.decidesAnew(t.before())
                 && t.outcome().reply() instanceof InventoryTaken

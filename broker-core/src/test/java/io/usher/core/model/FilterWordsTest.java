@@ -77,7 +77,7 @@ class FilterWordsTest {
     void keepsOutANetworkThatMeansSomethingElse() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new AddressRange("10.1.2.3/8"))
-                .withMessageContaining("first address");
+                .withMessageContaining("network address");
         assertThatIllegalArgumentException().isThrownBy(() -> new AddressRange("2001:db8::1/32"));
     }
 
@@ -158,14 +158,14 @@ class FilterWordsTest {
 
     @Test
     void boundsWhatAFilterMayCost() {
-        Criterion most = new Criterion(CriterionKind.USER, false, Collections.nCopies(256, "anna"));
+        Criterion largest = new Criterion(CriterionKind.USER, false, Collections.nCopies(256, "anna"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Criterion(CriterionKind.USER, false, Collections.nCopies(257, "anna")));
         assertThatIllegalArgumentException().isThrownBy(() -> new Criterion(CriterionKind.USER, false, List.of()));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new FilterRule("r", FilterEffect.DENY, Collections.nCopies(17, most)));
-        assertThat(new Filter(rules(4, most), FilterEffect.DENY).rules()).hasSize(4);
-        assertThatIllegalArgumentException().isThrownBy(() -> new Filter(rules(5, most), FilterEffect.DENY));
+                .isThrownBy(() -> new FilterRule("r", FilterEffect.DENY, Collections.nCopies(17, largest)));
+        assertThat(new Filter(rules(4, largest), FilterEffect.DENY).rules()).hasSize(4);
+        assertThatIllegalArgumentException().isThrownBy(() -> new Filter(rules(5, largest), FilterEffect.DENY));
         Criterion one = new Criterion(CriterionKind.USER, false, List.of("anna"));
         assertThat(new Filter(rules(64, one), FilterEffect.DENY).rules()).hasSize(64);
         assertThatIllegalArgumentException().isThrownBy(() -> new Filter(rules(65, one), FilterEffect.DENY));

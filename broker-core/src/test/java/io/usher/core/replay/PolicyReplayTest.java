@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stretch of the log once more: the same with the same policy, and with another one what would have differed. */
@@ -23,6 +24,7 @@ class PolicyReplayTest {
     private static final PoolId DESKS = new PoolId("desks");
 
     @Test
+    @Tag("slow")
     void findsNoDifferenceWhereNothingElseIsSupposed() {
         for (long seed = 1; seed <= 12; seed++) {
             RecordedLog log = RecordedLog.of(seed, 600, 200);
@@ -76,17 +78,17 @@ class PolicyReplayTest {
         StateImage start = stage.image();
         PolicyReplay replay = PolicyReplay.from(start, Map.of(DESKS, oneSeat(start)));
         replay.suppose();
-        List<String> told = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (String step : List.of(
                 "AssignSession user=u1 resource=office",
                 "AssignSession user=u2 resource=office",
                 "AssignSession user=u3 resource=office",
                 "AssignSession user=u4 resource=office mayWait=60s")) {
             next(replay, stage.take(step))
-                    .ifPresent(comparison -> told.add(comparison.supposed().decision()));
+                    .ifPresent(comparison -> lines.add(comparison.supposed().decision()));
         }
 
-        assertThat(told).containsExactly("h1", "h2", "NO_SEAT", "QUEUED");
+        assertThat(lines).containsExactly("h1", "h2", "NO_SEAT", "QUEUED");
     }
 
     private static PoolSettings oneSeat(StateImage image) {

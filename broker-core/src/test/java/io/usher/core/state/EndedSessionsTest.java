@@ -76,7 +76,7 @@ class EndedSessionsTest {
         EndedSessions ended = new EndedSessions(5, 1);
         stage.image().ended().forEach(ended::put);
         ended.forgetOldest();
-        assertThat(ended.untoldOn(new HostId("h1")))
+        assertThat(ended.unconfirmedOn(new HostId("h1")))
                 .singleElement()
                 .satisfies(session -> assertThat(session.id()).hasToString("s-5-0"));
         assertThat(ended.all()).hasSize(1);

@@ -60,6 +60,17 @@ class LimitsTest {
     }
 
     @Test
+    void hasRoomForAHundredAcmeChallenges() {
+        stage.tell("FoundSite id=bremen featureLevel=4");
+        String create = "CreateAcmeChallenge digest=" + "a".repeat(64) + " name=";
+        for (int n = 0; n < Limits.ACME_CHALLENGES; n++) {
+            assertFits(stage.tell(create + "desk" + n + ".example"));
+        }
+        assertTooMany(stage.tell(create + "one-more.example"), "challenges", Limits.ACME_CHALLENGES);
+        assertFits(stage.tell("+120s " + create + "one-more.example"));
+    }
+
+    @Test
     void hasRoomForTenThousandResources() {
         StateImage image = stage.image();
         Resource resource = image.resources().get(0);

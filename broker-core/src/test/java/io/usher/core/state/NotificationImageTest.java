@@ -23,37 +23,37 @@ class NotificationImageTest {
     private static final NotificationRuleId LOST = new NotificationRuleId("lost");
     private static final NotificationCondition ANY = lostHostsAbove(0);
     private static final long NOTHING = 0;
-    private static final Delivery TOLD = Delivery.NOT_TRIED.tried(DeliveryState.DELIVERED, "");
-    private static final Delivery UNTOLD = Delivery.NOT_TRIED;
+    private static final Delivery DELIVERED = Delivery.NOT_TRIED.tried(DeliveryState.DELIVERED, "");
+    private static final Delivery UNSENT = Delivery.NOT_TRIED;
 
     @Test
     void forgetsWhatWasRaisedAndNobodyHeardOf() {
-        assertThat(raisedAnew(7, notification(7, 7, UNTOLD))).isEmpty();
-        assertThat(raisedAnew(NOTHING, notification(7, 7, UNTOLD), notification(8, 7, UNTOLD)))
+        assertThat(raisedAnew(7, notification(7, 7, UNSENT))).isEmpty();
+        assertThat(raisedAnew(NOTHING, notification(7, 7, UNSENT), notification(8, 7, UNSENT)))
                 .isEmpty();
     }
 
     @Test
     void keepsRaisedWhatSomebodyWasToldOf() {
-        assertThat(raisedAnew(7, notification(7, 7, TOLD))).contains(at(7));
+        assertThat(raisedAnew(7, notification(7, 7, DELIVERED))).contains(at(7));
         assertThat(raisedAnew(7)).as("told so long ago that it is not kept").contains(at(7));
     }
 
     @Test
     void staysRaisedUntilSomebodyWasToldThatItIsOver() {
-        assertThat(raisedAnew(NOTHING, notification(7, 7, TOLD), notification(8, 7, UNTOLD)))
+        assertThat(raisedAnew(NOTHING, notification(7, 7, DELIVERED), notification(8, 7, UNSENT)))
                 .contains(at(7));
-        assertThat(raisedAnew(9, notification(7, 7, TOLD), notification(8, 7, UNTOLD), notification(9, 9, UNTOLD)))
+        assertThat(raisedAnew(9, notification(7, 7, DELIVERED), notification(8, 7, UNSENT), notification(9, 9, UNSENT)))
                 .contains(at(7));
-        assertThat(raisedAnew(NOTHING, notification(7, 7, TOLD), notification(8, 7, TOLD)))
+        assertThat(raisedAnew(NOTHING, notification(7, 7, DELIVERED), notification(8, 7, DELIVERED)))
                 .isEmpty();
     }
 
     @Test
     void beginsAnewWithAnotherCondition() {
-        Notification over = new Notification(at(8), new LogTime(8), LOST, lostHostsAbove(5), 0, at(7), UNTOLD);
+        Notification over = new Notification(at(8), new LogTime(8), LOST, lostHostsAbove(5), 0, at(7), UNSENT);
 
-        assertThat(raisedAnew(NOTHING, notification(7, 7, TOLD), over)).isEmpty();
+        assertThat(raisedAnew(NOTHING, notification(7, 7, DELIVERED), over)).isEmpty();
     }
 
     /** And in every case: no time counts from before the backup, and nothing is left to deliver. */

@@ -29,9 +29,9 @@ import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.placement.Candidate;
+import io.usher.core.placement.HostEvaluation;
 import io.usher.core.placement.Placement;
 import io.usher.core.placement.Ranking;
-import io.usher.core.placement.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,7 +79,7 @@ class PoolRankingTest {
             change(ranking);
             Placement placement = Placement.search(settings, ranking, cursor);
             List<HostId> inOrder = candidates.values().stream()
-                    .filter(candidate -> isPlaceable(Standing.of(candidate, settings)))
+                    .filter(candidate -> isPlaceable(HostEvaluation.of(candidate, settings)))
                     .sorted(DEMOTED_LAST.thenComparing(order(settings, cursor)).thenComparing(BY_ID))
                     .map(Candidate::id)
                     .toList();
@@ -191,7 +191,7 @@ class PoolRankingTest {
         return switch (settings.method()) {
             case RESOURCE_BASED ->
                 Comparator.comparingLong(
-                        candidate -> Standing.of(candidate, settings).score());
+                        candidate -> HostEvaluation.of(candidate, settings).score());
             case ROUND_ROBIN ->
                 Comparator.comparing(
                         candidate -> cursor.isPresent() && candidate.id().compareTo(cursor.get()) <= 0);

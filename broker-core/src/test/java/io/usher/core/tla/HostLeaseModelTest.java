@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("any-jdk")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class HostLeaseModelTest {
 
     @TempDir

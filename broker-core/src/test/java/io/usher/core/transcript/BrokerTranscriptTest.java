@@ -38,10 +38,10 @@ class BrokerTranscriptTest {
     @ParameterizedTest
     @MethodSource("stories")
     void isToldTheSameByABrokerThatIsRestoredAfterEveryStep(Transcript story) {
-        List<Block> usual = new Narrator(broker -> broker, (step, outcome) -> {}).tell(story);
+        List<Block> normal = new Narrator(broker -> broker, (step, outcome) -> {}).tell(story);
         List<Block> restored =
                 new Narrator(broker -> Broker.restore(broker.image()), (step, outcome) -> {}).tell(story);
-        assertThat(restored).isEqualTo(usual);
+        assertThat(restored).isEqualTo(normal);
     }
 
     private static void requireSame(Transcript story, List<Block> found) {

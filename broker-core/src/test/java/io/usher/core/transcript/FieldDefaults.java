@@ -18,6 +18,7 @@ import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.resource.ResourceLimit;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.schedule.ScheduleProgress;
+import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.session.ScoreTerms;
 import io.usher.core.model.session.UserLimit;
 import java.lang.reflect.RecordComponent;
@@ -32,6 +33,7 @@ final class FieldDefaults {
     private static final Map<Class<?>, Record> BY_RECORD = Map.ofEntries(
             Map.entry(PoolSettings.class, PoolSettings.DEFAULTS),
             Map.entry(HostSettings.class, HostSettings.DEFAULTS),
+            Map.entry(SecuritySettings.class, SecuritySettings.DEFAULTS),
             Map.entry(SiteSettings.class, SiteSettings.DEFAULTS),
             Map.entry(StandbySettings.class, StandbySettings.VOTES),
             Map.entry(Counters.class, Counters.ALL),

@@ -31,12 +31,12 @@ public final class OutcomeText {
         }
         String name = outcome.reply().getClass().getSimpleName();
         // What an event says word for word is not said twice.
-        return isToldBy(outcome.events(), outcome.reply())
+        return isShownBy(outcome.events(), outcome.reply())
                 ? name + " as below"
                 : (name + " " + RecordWriter.fields((Record) outcome.reply())).stripTrailing();
     }
 
-    private static boolean isToldBy(List<Event> events, Reply reply) {
+    private static boolean isShownBy(List<Event> events, Reply reply) {
         RecordComponent[] components = reply.getClass().getRecordComponents();
         return components.length == 1
                 && events.size() == 1

@@ -11,9 +11,9 @@ import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.catalog.ApplicationAnswers;
-import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.UnknownLoadSource;
 import io.usher.node.agent.session.SimulatedSessionSource;
+import io.usher.node.process.KernelBootClock;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.proto.v1.ApplicationServiceGrpc;
@@ -129,7 +129,7 @@ class ApplicationServiceTest {
                 new AgentSettings(
                         new AgentSettings.ProposedHost(new HostId(host), new PoolId("office"), "127.0.0.1:3389", 0, 0),
                         List.of(broker),
-                        AgentSettings.Timing.USUAL),
+                        AgentSettings.Timing.DEFAULT),
                 new Agent.Parts(
                         new SimulatedSessionSource(),
                         new UnknownLoadSource(),

@@ -18,8 +18,6 @@ import io.usher.node.agent.Agent;
 import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
-import io.usher.node.agent.lease.BootClock;
-import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.UnknownLoadSource;
 import io.usher.node.agent.logon.FakeAccounts;
 import io.usher.node.agent.logon.LogonAnswers;
@@ -28,7 +26,9 @@ import io.usher.node.agent.logon.PamRule;
 import io.usher.node.agent.logon.TlsSessionHost;
 import io.usher.node.agent.session.SimulatedSessionSource;
 import io.usher.node.api.Errors;
-import io.usher.node.telemetry.Discretion;
+import io.usher.node.process.BootClock;
+import io.usher.node.process.KernelBootClock;
+import io.usher.node.telemetry.SensitiveLogFilter;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.proto.v1.AssignSessionRequest;
@@ -157,7 +157,8 @@ class LogonServiceTest {
         assertThat(otto.getAccepted()).isTrue();
         assertThat(otto.getAccount()).isEqualTo("otto");
         assertThat(otto.getGroupsList()).containsExactly("otto", "staff");
-        assertThat(vera).isEqualTo(CheckPasswordResponse.getDefaultInstance());
+        assertThat(vera)
+                .isEqualTo(CheckPasswordResponse.newBuilder().setAccount("vera").build());
         assertThat(lab.attempts).containsExactly("vera");
         assertThat(office.attempts).containsExactly("otto");
     }
@@ -205,12 +206,12 @@ class LogonServiceTest {
         String session = assign("otto", "office");
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.addFilter(new Discretion());
+        log.addFilter(new SensitiveLogFilter());
         log.start();
         Level before = root.getLevel();
-        List<Appender<ILoggingEvent>> usual = new ArrayList<>();
-        root.iteratorForAppenders().forEachRemaining(usual::add);
-        usual.forEach(root::detachAppender);
+        List<Appender<ILoggingEvent>> original = new ArrayList<>();
+        root.iteratorForAppenders().forEachRemaining(original::add);
+        original.forEach(root::detachAppender);
         root.addAppender(log);
         root.setLevel(Level.TRACE);
         // Commands that ran in this JVM before have given it a level of its own.
@@ -225,7 +226,7 @@ class LogonServiceTest {
             own.setLevel(ownBefore);
             root.setLevel(before);
             root.detachAppender(log);
-            usual.forEach(root::addAppender);
+            original.forEach(root::addAppender);
         }
 
         String text;
@@ -287,12 +288,13 @@ class LogonServiceTest {
                 xrdp.certificate(clock),
                 Optional.of(known),
                 Optional.of(known),
-                Optional.of(new OneTimePasswords(folder.resolve(host), pam, clock))));
+                Optional.of(new OneTimePasswords(folder.resolve(host), pam, clock)),
+                true));
         Agent agent = new Agent(
                 new AgentSettings(
                         new AgentSettings.ProposedHost(new HostId(host), new PoolId(pool), "127.0.0.1:3389", 0, 0),
                         List.of(site.at("b1").api().toString()),
-                        AgentSettings.Timing.USUAL),
+                        AgentSettings.Timing.DEFAULT),
                 new Agent.Parts(
                         new SimulatedSessionSource(),
                         new UnknownLoadSource(),

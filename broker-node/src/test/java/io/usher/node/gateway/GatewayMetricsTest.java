@@ -1,18 +1,19 @@
 package io.usher.node.gateway;
 
-import static io.usher.node.gateway.RdpBytes.NEGOTIATION;
-import static io.usher.node.gateway.RdpBytes.assertClosed;
-import static io.usher.node.gateway.RdpBytes.request;
-import static io.usher.node.gateway.RdpBytes.write;
+import static io.usher.node.rdp.RdpBytes.NEGOTIATION;
+import static io.usher.node.rdp.RdpBytes.assertClosed;
+import static io.usher.node.rdp.RdpBytes.request;
+import static io.usher.node.rdp.RdpBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.usher.node.broker.LoneBroker;
+import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
-import io.usher.node.config.GatewayConfig;
-import io.usher.node.config.PublishedPort;
-import io.usher.node.config.ServerConfig;
-import io.usher.node.host.GatewayProcess;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.gateway.config.PublishedPort;
+import io.usher.node.gateway.process.GatewayProcess;
+import io.usher.node.rdp.SessionHostStub;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.CreateResourceRequest;

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         description = "Measures a site of three brokers on this machine, beside a bare gRPC echo, etcd and PostgreSQL.",
         exitCodeList = {
             "0:measured",
-            "1:a call failed, the figures are void; or the lead changed under steady load",
+            "1:a call failed and the results are invalid, or the primary changed under steady load",
             "2:wrong usage"
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -31,10 +31,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--quick", description = "A minute or two: shows whether anything is broken, not figures.")
+    @Option(names = "--quick", description = "Smoke test of a minute or two; the results are not meaningful.")
     private boolean quick;
 
-    @Option(names = "--rounds", description = "How often everything is measured in turn.")
+    @Option(names = "--rounds", description = "Number of measurement rounds.")
     private Optional<Integer> rounds = Optional.empty();
 
     @Option(names = "--kills", description = "How often the primary is killed after the last round. Default: never.")
@@ -46,7 +46,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--beside",
             paramLabel = "DIR",
-            description = "Another installation of Usher, the folder with bin and lib, as one more peer.")
+            description = "Another Usher installation (the folder with bin and lib) to compare with.")
     private Optional<Path> beside = Optional.empty();
 
     @Option(names = "--no-etcd", description = "Leaves etcd out, even where it is installed.")
@@ -58,7 +58,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--steady",
             paramLabel = "MINUTES",
-            description = "Nothing but full load for so long, and how often the lead changed meanwhile.")
+            description = "Only runs full load for this long, and counts elections.")
     private Optional<Integer> steady = Optional.empty();
 
     @Option(
@@ -66,13 +66,13 @@ public final class BenchCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "5",
             paramLabel = "MINUTES",
-            description = "Nothing but memory and processor time of an idle site. Default: ${FALLBACK-VALUE} minutes.")
+            description = "Only measures memory and CPU time of an idle site. Default: ${FALLBACK-VALUE} minutes.")
     private Optional<Integer> idle = Optional.empty();
 
-    @Option(names = "--heap", description = "A fixed heap for each broker. Default: as 'usher server' has it.")
+    @Option(names = "--heap", description = "A fixed heap for each broker. Default: that of 'usher server'.")
     private Optional<String> heap = Optional.empty();
 
-    @Option(names = "--out", required = true, description = "Folder for the figures and the brokers' data.")
+    @Option(names = "--out", required = true, description = "Folder for the results and the brokers' data.")
     private Path out = Path.of("");
 
     /** Runs the command and ends the JVM with its exit status. */
@@ -97,11 +97,11 @@ public final class BenchCommand implements Callable<Integer> {
         if (steady.isPresent()) {
             return holdOn(Duration.ofMinutes(steady.get()), folder);
         }
-        BenchPlan usual = quick ? BenchPlan.QUICK : BenchPlan.FULL;
+        BenchPlan defaults = quick ? BenchPlan.QUICK : BenchPlan.FULL;
         BenchPlan plan = new BenchPlan(
-                rounds.orElse(usual.rounds()),
-                warmUp.map(Duration::ofSeconds).orElse(usual.warmUp()),
-                usual.measured());
+                rounds.orElse(defaults.rounds()),
+                warmUp.map(Duration::ofSeconds).orElse(defaults.warmUp()),
+                defaults.measured());
         BenchReport report = measure(plan, folder);
         System.out.println();
         System.out.print(report.table());

@@ -17,7 +17,7 @@ record BenchPlan(int rounds, Duration warmUp, Duration measured) {
     static final BenchPlan QUICK = new BenchPlan(1, Duration.ofSeconds(10), Duration.ofSeconds(1));
 
     /** Concurrent calls for reads, and for finding the peak. */
-    static final int USUAL_IN_FLIGHT = 256;
+    static final int DEFAULT_IN_FLIGHT = 256;
 
     /** Load before each measurement, in which connections open and queues fill. */
     static final Duration LEAD_IN = Duration.ofMillis(400);

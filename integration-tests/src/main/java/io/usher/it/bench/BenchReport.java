@@ -47,7 +47,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
         StringBuilder text = new StringBuilder("""
                 Three brokers with their own logs on disk, one client process, all on loopback of one machine with %d
                 processors. %s, %s%s.
-                Medians over the rounds, in brackets from where to where; ratios are of measurements of one round. The
+                Medians over the rounds, with the range in brackets; each ratio is taken within one round. The
                 echo is the gRPC health check of the primary; assignments, reads and echo go to the primary, puts (100
                 bytes) to the leader of etcd. PostgreSQL seats a user in one statement over 8 connections, or
                 batched up to 64 over 2. Compilers took %d %% of the JVMs' time at the end of the warm-up.
@@ -99,10 +99,10 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
     }
 
     private void ratios(StringBuilder text) {
-        String row = "%-50s%-22s%-22s%s";
+        String row = "%-50s%-22s%s";
         text.append('\n')
                 .append(row.formatted(
-                        "ratio, at 256 in flight unless it says otherwise", "measured", "by processor time", "goal"))
+                        "ratio, at 256 in flight unless it says otherwise", "measured", "by processor time"))
                 .append('\n');
         for (Ratio ratio : Ratio.ALL) {
             if (ratio.isMeasured(samples)) {
@@ -110,8 +110,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
                 String byTime = ratio.byProcessorTime()
                         .map(other -> other.spread(samples).text(2))
                         .orElse("-");
-                text.append(row.formatted(ratio.description(), measured, byTime, ratio.verdict(samples))
-                                .stripTrailing())
+                text.append(row.formatted(ratio.description(), measured, byTime))
                         .append('\n');
             }
         }
@@ -128,7 +127,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
         long lost = pauses.stream().mapToLong(Pause::lost).sum();
         text.append(String.format(
                 Locale.ROOT,
-                "P1  pause after SIGKILL of the primary, %d kills: p50 %.0f ms, p99 %.0f ms, worst %.0f ms"
+                "pause after SIGKILL of the primary, %d kills: p50 %.0f ms, p99 %.0f ms, worst %.0f ms"
                         + "; probes never answered: %d%n",
                 millis.size(),
                 Spread.of(millis).median(),
@@ -169,7 +168,7 @@ record BenchReport(Machine machine, List<BenchSample> samples, List<Pause> pause
         try {
             return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(report);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("numbers and names must become JSON", e);
+            throw new IllegalStateException("cannot write the report as JSON", e);
         }
     }
 }

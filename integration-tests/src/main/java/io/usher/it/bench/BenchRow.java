@@ -1,6 +1,6 @@
 package io.usher.it.bench;
 
-import static io.usher.it.bench.BenchPlan.USUAL_IN_FLIGHT;
+import static io.usher.it.bench.BenchPlan.DEFAULT_IN_FLIGHT;
 
 import io.usher.it.bench.BenchSample.Subject;
 import java.util.ArrayList;
@@ -25,18 +25,21 @@ record BenchRow(Subject subject, int inFlight, Servers servers, IntFunction<Targ
             rows.add(Subject.ASSIGNMENT, inFlight, own, UsherSite::assignments);
             rows.add(Subject.ASSIGNMENT_BESIDE, inFlight, peers.beside(), UsherSite::assignments);
         }
-        rows.add(Subject.READ_BESIDE, USUAL_IN_FLIGHT, peers.beside(), UsherSite::reads);
-        rows.add(Subject.READ, USUAL_IN_FLIGHT, own, UsherSite::reads);
-        rows.add(Subject.ECHO, USUAL_IN_FLIGHT, own, UsherSite::echo);
-        rows.add(Subject.ETCD_PUT, USUAL_IN_FLIGHT, peers.etcd(), EtcdCluster::puts);
-        rows.add(Subject.ASSIGNMENT, USUAL_IN_FLIGHT, own, UsherSite::assignments);
-        rows.add(Subject.ASSIGNMENT_BESIDE, USUAL_IN_FLIGHT, peers.beside(), UsherSite::assignments);
-        rows.add(Subject.ASSIGNMENT_ON_A_STREAM, USUAL_IN_FLIGHT, own, StreamTarget::to);
-        rows.add(Subject.POSTGRES, USUAL_IN_FLIGHT, peers.postgres(), (it, calls) -> PostgresBroker.single(it));
+        rows.add(Subject.READ_BESIDE, DEFAULT_IN_FLIGHT, peers.beside(), UsherSite::reads);
+        rows.add(Subject.READ, DEFAULT_IN_FLIGHT, own, UsherSite::reads);
+        rows.add(Subject.ECHO, DEFAULT_IN_FLIGHT, own, UsherSite::echo);
+        rows.add(Subject.ETCD_PUT, DEFAULT_IN_FLIGHT, peers.etcd(), EtcdCluster::puts);
+        rows.add(Subject.ASSIGNMENT, DEFAULT_IN_FLIGHT, own, UsherSite::assignments);
+        rows.add(Subject.ASSIGNMENT_BESIDE, DEFAULT_IN_FLIGHT, peers.beside(), UsherSite::assignments);
+        rows.add(Subject.ASSIGNMENT_ON_A_STREAM, DEFAULT_IN_FLIGHT, own, StreamTarget::to);
+        rows.add(Subject.POSTGRES, DEFAULT_IN_FLIGHT, peers.postgres(), (it, calls) -> PostgresBroker.single(it));
         rows.add(
-                Subject.POSTGRES_BATCHED, USUAL_IN_FLIGHT, peers.postgres(), (it, calls) -> PostgresBroker.batched(it));
-        rows.add(Subject.ETCD_PUT_AT_HALF_PEAK, USUAL_IN_FLIGHT, peers.etcd(), EtcdCluster::puts);
-        rows.add(Subject.ASSIGNMENT_AT_HALF_PEAK, USUAL_IN_FLIGHT, own, UsherSite::assignments);
+                Subject.POSTGRES_BATCHED,
+                DEFAULT_IN_FLIGHT,
+                peers.postgres(),
+                (it, calls) -> PostgresBroker.batched(it));
+        rows.add(Subject.ETCD_PUT_AT_HALF_PEAK, DEFAULT_IN_FLIGHT, peers.etcd(), EtcdCluster::puts);
+        rows.add(Subject.ASSIGNMENT_AT_HALF_PEAK, DEFAULT_IN_FLIGHT, own, UsherSite::assignments);
         return List.copyOf(rows.rows);
     }
 

@@ -96,7 +96,7 @@ final class EtcdCluster implements Servers, AutoCloseable {
     /** host:port of the member that leads. */
     private String awaitLeader() {
         return Waiting.forValue(
-                "an etcd that leads",
+                "an etcd leader",
                 START_LIMIT,
                 () -> addresses.stream().filter(EtcdCluster::leads).findFirst());
     }

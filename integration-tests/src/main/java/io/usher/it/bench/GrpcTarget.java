@@ -72,7 +72,7 @@ final class GrpcTarget<Q, A> implements Target {
                 if (answered) {
                     done.answered();
                 } else {
-                    done.failed(new StatusRuntimeException(Status.INTERNAL.withDescription("no answer in the answer")));
+                    done.failed(new StatusRuntimeException(Status.INTERNAL.withDescription("the response is empty")));
                 }
             }
         });

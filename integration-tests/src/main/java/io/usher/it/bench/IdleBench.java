@@ -22,7 +22,7 @@ final class IdleBench {
                     .map(ServerProcess::pid)
                     .map(pid -> pid.orElseThrow(() -> new IllegalStateException("a broker has ended; see " + folder)))
                     .toList();
-            out.accept("three idle brokers together; goals: 450 MB (L1), 1.5 % of a core (L2)");
+            out.accept("three idle brokers together");
             out.accept("minute  RSS, MiB  PSS, MiB  anonymous, MiB  % of a core  of it compilers");
             for (int minute = 1; minute <= minutes; minute++) {
                 out.accept(measure(minute, pids));

@@ -10,14 +10,14 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class OpenLoop {
 
-    private static final int MOST_UNANSWERED = 100_000;
+    private static final int MAX_UNANSWERED = 100_000;
     private static final long STRAGGLERS_SECONDS = 30;
 
     private OpenLoop() {}
 
     /** Runs until the meter's time is over and every call has been answered. */
     static Measured run(Target target, double perSecond, Meter meter) throws InterruptedException {
-        Semaphore unanswered = new Semaphore(MOST_UNANSWERED);
+        Semaphore unanswered = new Semaphore(MAX_UNANSWERED);
         double interval = 1e9 / perSecond;
         long start = System.nanoTime();
         for (long n = 0; meter.remainingNanos() > 0; n++) {
@@ -28,9 +28,9 @@ final class OpenLoop {
             unanswered.acquire();
             ask(target, meter, unanswered, due);
         }
-        if (!unanswered.tryAcquire(MOST_UNANSWERED, STRAGGLERS_SECONDS, TimeUnit.SECONDS)) {
+        if (!unanswered.tryAcquire(MAX_UNANSWERED, STRAGGLERS_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException(
-                    MOST_UNANSWERED - unanswered.availablePermits() + " calls were never answered");
+                    MAX_UNANSWERED - unanswered.availablePermits() + " calls were never answered");
         }
         return meter.result();
     }

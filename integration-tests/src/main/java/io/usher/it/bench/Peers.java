@@ -36,7 +36,7 @@ record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres, Opti
 
     private static boolean isThere(String name, boolean wanted, boolean installed, Consumer<String> progress) {
         if (!wanted || !installed) {
-            progress.accept(name + " is not measured: " + (wanted ? "it is not installed" : "left out as told"));
+            progress.accept(name + " is not measured: " + (wanted ? "it is not installed" : "skipped on request"));
         }
         return wanted && installed;
     }

@@ -37,7 +37,7 @@ public final class Prober implements AutoCloseable {
         IN_TURN
     }
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofMillis(5);
 
     private final UsherSite site;
@@ -85,13 +85,13 @@ public final class Prober implements AutoCloseable {
     }
 
     private void ask(int broker, AssignSessionRequest request, long end) {
-        long patience = Math.min(PATIENCE.toNanos(), end - System.nanoTime());
-        if (patience <= 0) {
+        long timeout = Math.min(TIMEOUT.toNanos(), end - System.nanoTime());
+        if (timeout <= 0) {
             lost.incrementAndGet();
             open.arriveAndDeregister();
             return;
         }
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(patience, TimeUnit.NANOSECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout, TimeUnit.NANOSECONDS);
         ClientCalls.asyncUnaryCall(
                 brokers.get(broker).newCall(SessionServiceGrpc.getAssignSessionMethod(), options),
                 request,

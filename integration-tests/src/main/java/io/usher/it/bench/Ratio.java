@@ -1,6 +1,6 @@
 package io.usher.it.bench;
 
-import static io.usher.it.bench.BenchPlan.USUAL_IN_FLIGHT;
+import static io.usher.it.bench.BenchPlan.DEFAULT_IN_FLIGHT;
 import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT;
 import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT_AT_HALF_PEAK;
 import static io.usher.it.bench.BenchSample.Subject.ASSIGNMENT_BESIDE;
@@ -14,61 +14,46 @@ import io.usher.it.bench.BenchSample.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
 /**
  * The ratio of two figures of the same round, in which the effects of a busy or slow machine cancel out.
  *
  * @param moreIsBetter true for rates, false for times
- * @param goal empty for a ratio that is only given for comparison
  */
-record Ratio(String description, Figure upper, Figure lower, boolean moreIsBetter, OptionalDouble goal) {
+record Ratio(String description, Figure upper, Figure lower, boolean moreIsBetter) {
 
-    /** In the order and with the names of the performance targets. */
+    /** In the order of the table. */
     static final List<Ratio> ALL = List.of(
-            rates("S1   assignments to puts of etcd", ASSIGNMENT, ETCD_PUT, USUAL_IN_FLIGHT)
-                    .goal(3),
-            rates("S1b  the same, 1 in flight", ASSIGNMENT, ETCD_PUT, 1).goal(1),
-            rates("S1b  the same, 64 in flight", ASSIGNMENT, ETCD_PUT, 64).goal(2),
-            rates("S2   assignments to PostgreSQL", ASSIGNMENT, Subject.POSTGRES, USUAL_IN_FLIGHT)
-                    .goal(5),
-            rates("     the same, batched transactions", ASSIGNMENT, Subject.POSTGRES_BATCHED, USUAL_IN_FLIGHT),
-            rates("S3   assignments to echoes", ASSIGNMENT, Subject.ECHO, USUAL_IN_FLIGHT)
-                    .goal(0.35),
+            rates("assignments to puts of etcd", ASSIGNMENT, ETCD_PUT, DEFAULT_IN_FLIGHT),
+            rates("the same, 1 in flight", ASSIGNMENT, ETCD_PUT, 1),
+            rates("the same, 64 in flight", ASSIGNMENT, ETCD_PUT, 64),
+            rates("assignments to PostgreSQL", ASSIGNMENT, Subject.POSTGRES, DEFAULT_IN_FLIGHT),
+            rates("the same, batched transactions", ASSIGNMENT, Subject.POSTGRES_BATCHED, DEFAULT_IN_FLIGHT),
+            rates("assignments to echoes", ASSIGNMENT, Subject.ECHO, DEFAULT_IN_FLIGHT),
+            times("p50 of an assignment to a put, 1 in flight", latency(ASSIGNMENT, 1, 50), latency(ETCD_PUT, 1, 50)),
+            rates("linearizable reads to echoes", Subject.READ, Subject.ECHO, DEFAULT_IN_FLIGHT),
+            tail("p99 to p50 at half of the peak", ASSIGNMENT_AT_HALF_PEAK),
+            tail("the same of etcd, at half of its own", ETCD_PUT_AT_HALF_PEAK),
             times(
-                            "S4   p50 of an assignment to a put, 1 in flight",
-                            latency(ASSIGNMENT, 1, 50),
-                            latency(ETCD_PUT, 1, 50))
-                    .goal(1),
-            rates("S5   linearizable reads to echoes", Subject.READ, Subject.ECHO, USUAL_IN_FLIGHT)
-                    .goal(0.9),
-            tail("S6   p99 to p50 at half of the peak", ASSIGNMENT_AT_HALF_PEAK).goal(3),
-            tail("     the same of etcd, at half of its own", ETCD_PUT_AT_HALF_PEAK),
-            times(
-                            "S7   processor time of an assignment to a put",
-                            processorTime(ASSIGNMENT, USUAL_IN_FLIGHT),
-                            processorTime(ETCD_PUT, USUAL_IN_FLIGHT))
-                    .goal(0.3),
-            rates("     assignments on a stream to calls", Subject.ASSIGNMENT_ON_A_STREAM, ASSIGNMENT, USUAL_IN_FLIGHT),
-            rates("     assignments to those beside", ASSIGNMENT, ASSIGNMENT_BESIDE, USUAL_IN_FLIGHT),
-            rates("     the same, 1 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 1),
-            rates("     the same, 64 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 64),
-            rates("     reads to those beside", Subject.READ, Subject.READ_BESIDE, USUAL_IN_FLIGHT));
+                    "processor time of an assignment to a put",
+                    processorTime(ASSIGNMENT, DEFAULT_IN_FLIGHT),
+                    processorTime(ETCD_PUT, DEFAULT_IN_FLIGHT)),
+            rates("assignments on a stream to calls", Subject.ASSIGNMENT_ON_A_STREAM, ASSIGNMENT, DEFAULT_IN_FLIGHT),
+            rates("assignments to those beside", ASSIGNMENT, ASSIGNMENT_BESIDE, DEFAULT_IN_FLIGHT),
+            rates("the same, 1 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 1),
+            rates("the same, 64 in flight", ASSIGNMENT, ASSIGNMENT_BESIDE, 64),
+            rates("reads to those beside", Subject.READ, Subject.READ_BESIDE, DEFAULT_IN_FLIGHT));
 
     static Ratio rates(String description, Subject upper, Subject lower, int inFlight) {
-        return new Ratio(description, rate(upper, inFlight), rate(lower, inFlight), true, OptionalDouble.empty());
+        return new Ratio(description, rate(upper, inFlight), rate(lower, inFlight), true);
     }
 
     static Ratio times(String description, Figure upper, Figure lower) {
-        return new Ratio(description, upper, lower, false, OptionalDouble.empty());
+        return new Ratio(description, upper, lower, false);
     }
 
     private static Ratio tail(String description, Subject subject) {
         return times(description, latency(subject, 0, 99), latency(subject, 0, 50));
-    }
-
-    Ratio goal(double value) {
-        return new Ratio(description, upper, lower, moreIsBetter, OptionalDouble.of(value));
     }
 
     /**
@@ -81,18 +66,7 @@ record Ratio(String description, Figure upper, Figure lower, boolean moreIsBette
         return upper.subject() == lower.subject()
                 ? Optional.empty()
                 : Optional.of(new Ratio(
-                        description, moreIsBetter ? second : first, moreIsBetter ? first : second, moreIsBetter, goal));
-    }
-
-    /** Returns the goal and whether the median reaches it; empty without a goal. */
-    String verdict(List<BenchSample> samples) {
-        if (goal.isEmpty()) {
-            return "";
-        }
-        double median = spread(samples).median();
-        double wanted = goal.getAsDouble();
-        boolean reached = moreIsBetter ? median >= wanted : median <= wanted;
-        return (moreIsBetter ? "at least " : "at most ") + wanted + (reached ? ": reached" : ": MISSED");
+                        description, moreIsBetter ? second : first, moreIsBetter ? first : second, moreIsBetter));
     }
 
     /** Whether both were measured; another system may be missing on a machine. */

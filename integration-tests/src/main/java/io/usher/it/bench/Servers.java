@@ -9,7 +9,7 @@ interface Servers {
     /** Returns their ids; the processor time of their children counts as theirs. */
     List<Long> pids();
 
-    /** Puts off the work that the next calls leave behind, for this long at least. */
+    /** Defers the background work that the next calls cause by at least this long. */
     default void putOffWork(Duration time) {}
 
     /** Waits until the work that earlier calls left behind is done, which would slow the next measurement. */

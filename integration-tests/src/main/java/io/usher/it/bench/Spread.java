@@ -15,7 +15,7 @@ public record Spread(double median, double least, double most) {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         if (sorted.length == 0) {
-            throw new IllegalArgumentException("there is no middle of no values");
+            throw new IllegalArgumentException("cannot compute the median of no values");
         }
         int half = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;

@@ -35,8 +35,8 @@ final class SteadyLoad {
 
         String text() {
             return String.format(Locale.ROOT, """
-                    P6  elections in %d min at full load (goal 0): %d
-                        assignments: %,d, not carried out: %,d
+                    elections in %d min at full load: %d
+                    assignments: %,d, not carried out: %,d
                     """, time.toMinutes(), elections, answered, failed);
         }
     }
@@ -46,9 +46,10 @@ final class SteadyLoad {
         long termBefore = site.term();
         long answered = 0;
         long failed = 0;
-        try (var target = site.assignments(BenchPlan.USUAL_IN_FLIGHT)) {
+        try (var target = site.assignments(BenchPlan.DEFAULT_IN_FLIGHT)) {
             for (Duration gone = Duration.ZERO; gone.compareTo(time) < 0; gone = gone.plus(STRETCH)) {
-                Measured minute = ClosedLoop.run(target, BenchPlan.USUAL_IN_FLIGHT, new Meter(Duration.ZERO, STRETCH));
+                Measured minute =
+                        ClosedLoop.run(target, BenchPlan.DEFAULT_IN_FLIGHT, new Meter(Duration.ZERO, STRETCH));
                 answered += minute.answered();
                 failed += minute.failed();
                 progress.accept(String.format(

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Sends assignments to one broker as a gateway does: on a stream, with a deadline and a request id for each. */
 final class StreamTarget implements Target {
 
-    /** As many as a broker works on for one stream. */
+    /** A broker's concurrency limit per stream. */
     private static final int PER_STREAM = 256;
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);

@@ -14,7 +14,7 @@ import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.traffic.Farm;
-import io.usher.node.host.SimulatedHosts;
+import io.usher.node.agent.process.SimulatedHosts;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;

@@ -13,6 +13,7 @@ import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
 import io.usher.proto.v1.GetBrokerStatusResponse;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,13 +33,13 @@ import java.util.concurrent.locks.LockSupport;
 public final class UsherClient implements CallingClient, AutoCloseable {
 
     /** After this time without an answer the client calls another broker. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * Least time for an attempt that starts in time: an attempt that is cut off at once would only leave its outcome
      * unknown.
      */
-    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
 
@@ -95,22 +96,22 @@ public final class UsherClient implements CallingClient, AutoCloseable {
         for (int attempt = 0; attempt == 0 || end - System.nanoTime() > 0; attempt++) {
             String broker = brokers.get(Math.floorMod(first + attempt, brokers.size()));
             try {
-                A answer = once(broker, method, request, patience(end - System.nanoTime()));
+                A answer = once(broker, method, request, timeout(end - System.nanoTime()));
                 preferred.set(Math.floorMod(first + attempt, brokers.size()));
                 return new CallOutcome.Answered<>(answer, broker);
             } catch (StatusRuntimeException e) {
-                Told told = Told.by(e);
-                story.add(broker + ": " + told.text());
-                switch (told.meaning()) {
+                AttemptError error = AttemptError.by(e);
+                story.add(broker + ": " + error.text());
+                switch (error.meaning()) {
                     case REFUSED -> {
-                        return new CallOutcome.Refused<>(told.reason(), told.details());
+                        return new CallOutcome.Refused<>(error.reason(), error.details());
                     }
                     case MALFORMED -> {
                         return maybeDone
                                 ? new CallOutcome.Unknown<>(String.join("; ", story))
-                                : new CallOutcome.NotDone<>(told.reason());
+                                : new CallOutcome.NotDone<>(error.reason());
                     }
-                    case TURNED_AWAY -> lastReason = told.reason();
+                    case TURNED_AWAY -> lastReason = error.reason();
                     case UNKNOWN -> maybeDone = true;
                 }
             }
@@ -142,7 +143,10 @@ public final class UsherClient implements CallingClient, AutoCloseable {
             return Optional.of(once(broker, method, request, limit.toNanos()));
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
-            if (code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED) {
+            // gRPC reports UNKNOWN for a call that it writes to a connection in the moment that this closes.
+            if (code == Status.Code.UNAVAILABLE
+                    || code == Status.Code.DEADLINE_EXCEEDED
+                    || e.getCause() instanceof ClosedChannelException) {
                 return Optional.empty();
             }
             throw e;
@@ -159,8 +163,8 @@ public final class UsherClient implements CallingClient, AutoCloseable {
                 .map(GetBrokerStatusResponse::getStatus);
     }
 
-    private static long patience(long leftNanos) {
-        return Math.min(Math.max(leftNanos, LEAST_PATIENCE.toNanos()), PATIENCE.toNanos());
+    private static long timeout(long leftNanos) {
+        return Math.min(Math.max(leftNanos, MIN_TIMEOUT.toNanos()), TIMEOUT.toNanos());
     }
 
     /** A random pause, longer with each round, so that clients do not return all at once. */

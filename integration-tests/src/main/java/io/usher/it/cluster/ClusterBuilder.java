@@ -2,6 +2,7 @@ package io.usher.it.cluster;
 
 import io.usher.node.wire.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ public final class ClusterBuilder {
     private Optional<Path> backup = Optional.empty();
     private boolean relayed;
     private boolean ownDisks;
+    private boolean ownClocks;
     /**
      * For brokers that run for seconds: most results of the optimizing compiler would come too late, and large pages,
      * which production brokers use as well, make the start faster.
@@ -55,6 +57,22 @@ public final class ClusterBuilder {
     /** Whether this machine and user can give brokers disks of their own. */
     public static boolean canHaveDisks(Path folder) {
         return LoopDisk.arePossible(folder);
+    }
+
+    /** Whether such disks can also fail and lose power. */
+    public static boolean canHaveFailingDisks(Path folder) {
+        return LoopDisk.canFail(folder);
+    }
+
+    /** Gives every broker a wall clock that can be shifted while it runs, see {@link #canHaveClocks}. */
+    public ClusterBuilder withClocksOfTheirOwn() {
+        ownClocks = true;
+        return this;
+    }
+
+    /** Whether faketime is installed. */
+    public static boolean canHaveClocks() {
+        return OwnClock.library().isPresent();
     }
 
     /** Puts a proxy into every link between brokers. */
@@ -111,6 +129,9 @@ public final class ClusterBuilder {
                 .map(address -> new ServerProcess(
                         address, folder.resolve(address.id()), launch(address, addresses, network, folder)))
                 .toList());
+        if (ownClocks) {
+            brokers.forEach(broker -> broker.shiftClock(Duration.ZERO));
+        }
         backup.ifPresent(file -> brokers.forEach(broker -> broker.restore(file)));
         Map<String, LoopDisk> disks = new TreeMap<>();
         if (ownDisks) {
@@ -131,7 +152,7 @@ public final class ClusterBuilder {
 
     private static Map<String, Long> processIds(List<ServerProcess> brokers) {
         Map<String, Long> ids = new TreeMap<>();
-        brokers.forEach(broker -> broker.pid().ifPresent(pid -> ids.put(broker.id(), pid)));
+        brokers.forEach(broker -> broker.pid().ifPresent(pid -> ids.put(broker.machine(), pid)));
         return ids;
     }
 }

@@ -56,10 +56,10 @@ public final class ClusterScript {
         @Option(
                 names = "--folder",
                 required = true,
-                description = "Where configuration, logs and data of the brokers lie.")
+                description = "Folder for the brokers' configuration, logs and data.")
         private Path folder = Path.of("");
 
-        @Option(names = "--brokers", defaultValue = "3", description = "How many. Default: ${DEFAULT-VALUE}.")
+        @Option(names = "--brokers", defaultValue = "3", description = "Number of brokers. Default: ${DEFAULT-VALUE}.")
         private int brokers = 3;
 
         @Option(
@@ -74,7 +74,7 @@ public final class ClusterScript {
     }
 
     /** Starts the brokers that are down. */
-    @Command(name = "up", description = "Starts the brokers that are down and waits until one leads.")
+    @Command(name = "up", description = "Starts the brokers that are down and waits for a primary.")
     static final class Up implements Callable<Integer> {
 
         @Mixin
@@ -89,7 +89,7 @@ public final class ClusterScript {
                     System.out.println(id + " started, log in " + local.log(id));
                 }
             }
-            System.out.println(local.awaitPrimary() + " leads");
+            System.out.println(local.awaitPrimary() + " is the primary");
             return 0;
         }
     }
@@ -186,7 +186,7 @@ public final class ClusterScript {
     }
 
     /** SIGSTOP. */
-    @Command(name = "pause", description = "Stops brokers in the middle of their work with SIGSTOP.")
+    @Command(name = "pause", description = "Pauses brokers with SIGSTOP.")
     static final class Pause extends ToSome {
 
         @Override
@@ -201,7 +201,7 @@ public final class ClusterScript {
     }
 
     /** SIGCONT. */
-    @Command(name = "resume", description = "Lets paused brokers go on with SIGCONT; all when none is named.")
+    @Command(name = "resume", description = "Resumes paused brokers with SIGCONT; all when none is named.")
     static final class Resume extends ToSome {
 
         @Override

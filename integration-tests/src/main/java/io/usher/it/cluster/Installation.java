@@ -16,8 +16,6 @@ public record Installation(Path home, Path java) {
     /** System property with the folder; the integration tests get it from the build. */
     public static final String HOME = "usher.home";
 
-    private static final String MAIN = "io.usher.node.cli.Main";
-
     public Installation {
         if (!Files.isRegularFile(jar(home))) {
             throw new IllegalStateException("expected an installation in " + home + ", found no " + jar(home)
@@ -48,19 +46,22 @@ public record Installation(Path home, Path java) {
         command.addAll(classArchive());
         command.addAll(nativeCode());
         command.addAll(jvmOptions);
-        command.add("-cp");
+        command.add("-jar");
         command.add(jar(home).toString());
-        command.add(MAIN);
         command.addAll(arguments);
         return command;
     }
 
     /**
-     * As {@code bin/usher} does it for commands; a JVM that cannot use the archive passes over it. Brokers of tests
-     * begin so often that they are not to move it to another address each time.
+     * As {@code bin/usher} does it for commands; a JVM that cannot use the archive ignores it. Test brokers start so
+     * often that they should not relocate the archive each time. The system property {@code usher.archive} names
+     * another archive for this build.
      */
     private List<String> classArchive() {
-        Path archive = home.resolve("lib").resolve("usher.jsa");
+        String other = System.getProperty("usher.archive");
+        Path archive = other != null && equals(ofThisBuild())
+                ? Path.of(other)
+                : home.resolve("lib").resolve("usher.jsa");
         return Files.isRegularFile(archive)
                 ? List.of(
                         "-Xshare:auto",
@@ -76,10 +77,7 @@ public record Installation(Path home, Path java) {
     private List<String> nativeCode() {
         Path folder = home.resolve("lib").resolve("native");
         return Files.isDirectory(folder)
-                ? List.of(
-                        "-Djava.library.path=" + folder.resolve("com/amazon/corretto/crypto/provider") + ":"
-                                + folder.resolve("META-INF/native"),
-                        "-Dcom.amazon.corretto.crypto.provider.useExternalLib=true")
+                ? List.of("-Djava.library.path=" + folder.resolve("META-INF/native"))
                 : List.of();
     }
 

@@ -8,15 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A small disk in a file, with a file system of its own, that can be frozen: writes then block until it is thawed.
- * Needs root. One thread at a time.
+ * A small disk in a file, with a file system of its own, that can hang, fill up, fail and lose power. Needs root. One
+ * thread at a time.
  */
-final class LoopDisk implements AutoCloseable {
+public final class LoopDisk implements AutoCloseable {
 
     private static final long BYTES = 256L << 20;
     private static final long LIMIT_SECONDS = 30;
@@ -29,11 +30,14 @@ final class LoopDisk implements AutoCloseable {
     /** Space that the file system reserves. */
     private static final long FEW_BYTES = 64 << 10;
 
+    private final Path image;
     private final Path mountPoint;
     private final Thread atTheEnd = new Thread(this::abandon, "unmount-disk");
     private volatile boolean frozen;
+    private volatile boolean failing;
 
-    private LoopDisk(Path mountPoint) {
+    private LoopDisk(Path image, Path mountPoint) {
+        this.image = image;
         this.mountPoint = mountPoint;
         Runtime.getRuntime().addShutdownHook(atTheEnd);
     }
@@ -62,10 +66,97 @@ final class LoopDisk implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        format(image);
+        attach(image, mountPoint);
+        return new LoopDisk(image, mountPoint);
+    }
+
+    private static void format(Path image) {
         run("truncate", "-s", Long.toString(BYTES), image.toString());
         run("mkfs.ext4", "-q", "-F", image.toString());
-        run("mount", "-o", "loop", image.toString(), mountPoint.toString());
-        return new LoopDisk(mountPoint);
+    }
+
+    /** Without {@code noauto_da_alloc}, ext4 would hide a missing fsync before a rename. */
+    private static void attach(Path image, Path mountPoint) {
+        run("mount", "-o", "loop,noauto_da_alloc,errors=remount-ro", image.toString(), mountPoint.toString());
+    }
+
+    /** Whether {@link #failWrites} works in this folder. Not every file system protects a file that is open. */
+    static boolean canFail(Path folder) {
+        if (!arePossible(folder)) {
+            return false;
+        }
+        Path probe = folder.resolve("probe.img");
+        try (FileChannel open = FileChannel.open(probe, StandardOpenOption.WRITE)) {
+            run("chattr", "+i", probe.toString());
+            try {
+                open.write(ByteBuffer.allocate(1));
+                return false;
+            } catch (IOException e) {
+                return true;
+            } finally {
+                run("chattr", "-i", probe.toString());
+            }
+        } catch (IllegalStateException e) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * From now on no write reaches the disk, and fsync fails with an I/O error: the image becomes immutable, so the
+     * loop device cannot write to it. What was written and not synced remains only in the page cache.
+     */
+    public void failWrites() {
+        failing = true;
+        run("chattr", "+i", image.toString());
+    }
+
+    /** Lets writes reach the disk again. The file system may have become read-only. */
+    public void acceptWrites() {
+        if (failing) {
+            run("chattr", "-i", image.toString());
+            failing = false;
+        }
+    }
+
+    /** Mounts the disk again, as after a power cut: all that is only in the page cache is lost. It must be unused. */
+    public void powerCycle() {
+        Path synced = image.resolveSibling(image.getFileName() + ".synced");
+        failWrites();
+        run("cp", "--sparse=always", image.toString(), synced.toString());
+        acceptWrites();
+        replaceWith(synced);
+    }
+
+    /** Copies the disk as it is at one moment, like a snapshot of a virtual machine's disk. */
+    public void copyTo(Path copy) {
+        freeze();
+        run("cp", "--sparse=always", image.toString(), copy.toString());
+        thaw();
+    }
+
+    /**
+     * Replaces the disk, which must be unused, with another image. Mounting the same file again would not do: a mount
+     * namespace that was created meanwhile keeps the old file system alive, with its page cache and its errors.
+     */
+    public void replaceWith(Path copy) {
+        detach();
+        run("mv", copy.toString(), image.toString());
+        attach(image, mountPoint);
+    }
+
+    /** Makes the disk empty. It must be unused. */
+    public void erase() {
+        Path empty = image.resolveSibling(image.getFileName() + ".empty");
+        format(empty);
+        replaceWith(empty);
+    }
+
+    /** Processes that have just ended may still hold files of the disk. */
+    private void detach() {
+        Waiting.until("an unused disk", Duration.ofSeconds(LIMIT_SECONDS), this::unmounted);
     }
 
     /** Freezes the disk. */
@@ -151,8 +242,8 @@ final class LoopDisk implements AutoCloseable {
     @Override
     public void close() {
         thaw();
-        // Processes that have just ended may still hold files of the disk.
-        Waiting.until("an unused disk", java.time.Duration.ofSeconds(LIMIT_SECONDS), this::unmounted);
+        acceptWrites();
+        detach();
         Runtime.getRuntime().removeShutdownHook(atTheEnd);
     }
 
@@ -161,6 +252,7 @@ final class LoopDisk implements AutoCloseable {
      */
     private void abandon() {
         thaw();
+        acceptWrites();
         run("umount", "--lazy", mountPoint.toString());
     }
 

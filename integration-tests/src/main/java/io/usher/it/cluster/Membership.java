@@ -28,10 +28,10 @@ public final class Membership {
      *
      * @throws io.grpc.StatusRuntimeException when it is refused
      */
-    public AddBrokerResponse add(ServerProcess asked, ServerProcess newcomer) {
-        AddBrokerRequest request = addition(newcomer);
+    public AddBrokerResponse add(ServerProcess asked, ServerProcess joiner) {
+        AddBrokerRequest request = addition(joiner);
         return Waiting.forValue(
-                "a vote of " + newcomer,
+                "a vote of " + joiner,
                 LIMIT,
                 () -> Optional.of(once(asked, BrokerServiceGrpc.getAddBrokerMethod(), request))
                         .filter(response -> response.getState() == AddBrokerResponse.State.STATE_VOTING));
@@ -47,9 +47,9 @@ public final class Membership {
     }
 
     /** Returns the request for an addition. */
-    public static AddBrokerRequest addition(ServerProcess newcomer) {
+    public static AddBrokerRequest addition(ServerProcess joiner) {
         return AddBrokerRequest.newBuilder()
-                .setBrokerId(newcomer.id())
+                .setBrokerId(joiner.id())
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
     }

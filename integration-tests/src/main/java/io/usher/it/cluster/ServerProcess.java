@@ -21,10 +21,11 @@ public final class ServerProcess {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(60);
 
-    private final BrokerAddress address;
     private final Path folder;
-    private final Launch usual;
+    private final Launch defaultLaunch;
+    private BrokerAddress address;
     private Launch launch;
+    private Optional<OwnClock> clock = Optional.empty();
     private Optional<OsProcess> process = Optional.empty();
     private boolean paused;
     private boolean founded;
@@ -53,25 +54,47 @@ public final class ServerProcess {
     ServerProcess(BrokerAddress address, Path folder, Launch launch) {
         this.address = address;
         this.folder = folder;
-        this.usual = launch;
+        this.defaultLaunch = launch;
         this.launch = launch;
     }
 
     /** Makes the broker run another build from its next start on, with more JVM options than before. */
     public void switchTo(Installation other, String... moreJvmOptions) {
-        List<String> options = new ArrayList<>(usual.jvmOptions());
+        List<String> options = new ArrayList<>(defaultLaunch.jvmOptions());
         options.addAll(List.of(moreJvmOptions));
-        launch = new Launch(other, options, usual.settings(), usual.peers());
+        launch = new Launch(other, options, defaultLaunch.settings(), defaultLaunch.peers());
     }
 
     /** Returns a broker of the same installation that will ask this one to join. */
-    ServerProcess newcomer(String id, int port) {
+    ServerProcess joiner(String id, int port) {
         Map<String, String> settings = new TreeMap<>(launch.settings());
         settings.put("api.listen", "127.0.0.1:" + port);
         settings.put("join", address.advertised());
         Launch other = new Launch(launch.installation(), launch.jvmOptions(), settings, List.of());
         return new ServerProcess(
                 new BrokerAddress(id, "127.0.0.1", "127.0.0.1", port), folder.resolveSibling(id), other);
+    }
+
+    /** Turns it into a new broker at the same address, which will ask another to join. Its storage must be empty. */
+    void reinstall(String id, ServerProcess asked) {
+        Map<String, String> settings = new TreeMap<>(launch.settings());
+        settings.put("api.listen", address.advertised());
+        settings.put("join", asked.address.advertised());
+        launch = new Launch(launch.installation(), launch.jvmOptions(), settings, List.of());
+        address = new BrokerAddress(id, address.host(), address.ip(), address.api());
+    }
+
+    /**
+     * Sets its wall clock ahead of this machine's, or behind it. The first call takes effect at the next start, later
+     * ones within a second. Needs faketime.
+     */
+    public void shiftClock(Duration offset) {
+        clock = Optional.of(OwnClock.shiftedBy(offset, folder));
+    }
+
+    /** The name of its address, disk and folder: the id of the first broker that had them. */
+    public String machine() {
+        return String.valueOf(folder.getFileName());
     }
 
     /** Its id. */
@@ -128,7 +151,9 @@ public final class ServerProcess {
         if (!founded && !launch.peers().isEmpty()) {
             arguments.add("--storage-first-start");
         }
-        List<String> command = launch.installation().command(launch.jvmOptions(), arguments);
+        List<String> command =
+                new ArrayList<>(clock.map(OwnClock::commandPrefix).orElse(List.of()));
+        command.addAll(launch.installation().command(launch.jvmOptions(), arguments));
         process = Optional.of(OsProcess.start(id(), command, log()));
         founded = true;
         paused = false;

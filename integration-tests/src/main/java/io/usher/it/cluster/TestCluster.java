@@ -67,12 +67,18 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts another broker, which asks one of the others to join and waits to be added. */
-    public ServerProcess startNewcomer(String id, ServerProcess asked) {
-        ServerProcess newcomer = asked.newcomer(id, FreePorts.next(BrokerAddress.PORTS));
-        brokers.add(newcomer);
-        control.add(newcomer.endpoint());
-        newcomer.start();
-        return newcomer;
+    public ServerProcess startJoiningBroker(String id, ServerProcess asked) {
+        ServerProcess joiner = asked.joiner(id, FreePorts.next(BrokerAddress.PORTS));
+        brokers.add(joiner);
+        control.add(joiner.endpoint());
+        joiner.start();
+        return joiner;
+    }
+
+    /** Gives a broker with empty storage a new id: at its next start it asks another to join. */
+    public void reinstall(ServerProcess broker, String id, ServerProcess asked) {
+        broker.reinstall(id, asked);
+        control.add(broker.endpoint());
     }
 
     /** Adds and removes brokers. */
@@ -146,9 +152,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private Optional<ServerProcess> primary() {
-        Map<String, BrokerStatus> told = statuses();
-        for (BrokerStatus status : told.values()) {
-            long followers = told.values().stream()
+        Map<String, BrokerStatus> reported = statuses();
+        for (BrokerStatus status : reported.values()) {
+            long followers = reported.values().stream()
                     .filter(other ->
                             other.getPrimary().equals(status.getBroker()) && other.getTerm() == status.getTerm())
                     .count();
@@ -200,7 +206,12 @@ public final class TestCluster implements AutoCloseable {
 
     /** Sets which traffic passes between a broker and the others. Needs proxies. */
     public void setLinksOf(ServerProcess broker, LinkState state) {
-        network().setAround(broker.id(), state);
+        network().setAround(broker.machine(), state);
+    }
+
+    /** Sets which traffic passes on the connections that one broker opens to another. Needs proxies. */
+    public void setLink(ServerProcess caller, ServerProcess callee, LinkState state) {
+        network().set(caller.machine(), callee.machine(), state);
     }
 
     /** Isolates a broker: nothing passes between it and the others, and no connection is closed. Needs proxies. */
@@ -218,7 +229,7 @@ public final class TestCluster implements AutoCloseable {
      * firewall, or for a while with any network, since TCP retransmits at longer and longer intervals. Needs proxies.
      */
     public void healForNewConnections() {
-        brokers.forEach(broker -> network().forgetConnectionsAround(broker.id()));
+        brokers.forEach(broker -> network().forgetConnectionsAround(broker.machine()));
         heal();
     }
 
@@ -230,7 +241,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Sets which traffic passes between clients at the proxy and a broker. */
     public void setRelayed(ServerProcess broker, LinkState state) {
-        network().set(SocketOwners.SOMEBODY, broker.id(), state);
+        network().set(SocketOwners.SOMEBODY, broker.machine(), state);
     }
 
     /** Freezes a broker's disk: writes block. Needs disks of their own. */
@@ -253,8 +264,9 @@ public final class TestCluster implements AutoCloseable {
         disk(broker).makeRoom();
     }
 
-    private LoopDisk disk(ServerProcess broker) {
-        return Optional.ofNullable(disks.get(broker.id()))
+    /** Returns a broker's disk. Needs disks of their own. */
+    public LoopDisk disk(ServerProcess broker) {
+        return Optional.ofNullable(disks.get(broker.machine()))
                 .orElseThrow(() -> new IllegalStateException("this cluster was built without disks of its own"));
     }
 

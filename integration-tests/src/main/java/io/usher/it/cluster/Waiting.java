@@ -11,6 +11,9 @@ public final class Waiting {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
+    /** A question that starts a process or opens a connection must leave the processors to what is awaited. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
+
     private Waiting() {}
 
     /**
@@ -21,6 +24,7 @@ public final class Waiting {
     public static <T> T forValue(String what, Duration limit, Supplier<Optional<T>> question) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
+            long asked = System.nanoTime();
             Optional<T> answer = question.get();
             if (answer.isPresent()) {
                 return answer.get();
@@ -28,7 +32,8 @@ public final class Waiting {
             if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("gave up after " + limit + " waiting for: " + what);
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            long took = System.nanoTime() - asked;
+            LockSupport.parkNanos(Math.max(PAUSE.toNanos(), Math.min(2 * took, LONGEST_PAUSE.toNanos())));
         }
     }
 

@@ -41,7 +41,7 @@ final class Demo implements AutoCloseable {
     private static final String THIS_MACHINE = "this-machine";
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Time limit of a command: it retries with the same request id, and needs the rest of the limit to start. */
-    private static final String PATIENCE = "40s";
+    private static final String TIMEOUT = "40s";
 
     private static final Duration PROGRESS = Duration.ofSeconds(1);
     private static final int PAGE = 1000;
@@ -74,18 +74,18 @@ final class Demo implements AutoCloseable {
     }
 
     DemoReport run() {
-        say.accept("  " + cluster.awaitPrimary() + " leads");
+        say.accept("  " + cluster.awaitPrimary() + " is the primary");
         publish();
         startAgents();
         try (People people = new People(client, size.users(), size.atATime())) {
-            say.accept("Letting " + size.users() + " users come, " + size.atATime() + " at a time");
+            say.accept("Logging on " + size.users() + " users, " + size.atATime() + " at a time");
             awaitArrived(people, size.users() / 2);
             ServerProcess primary = cluster.awaitPrimary();
             say.accept("  killing the primary " + primary + " with SIGKILL");
             long kill = System.nanoTime();
             primary.kill();
             awaitArrived(people, size.users());
-            say.accept("  " + cluster.awaitPrimary() + " leads now; starting " + primary + " again");
+            say.accept("  " + cluster.awaitPrimary() + " is the new primary; restarting " + primary);
             primary.start();
             return report(people, kill);
         }
@@ -103,7 +103,7 @@ final class Demo implements AutoCloseable {
     private void usher(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         // On a busy machine the first election may not be over yet.
-        all.addAll(List.of("--server", addresses(), "--timeout", PATIENCE));
+        all.addAll(List.of("--server", addresses(), "--timeout", TIMEOUT));
         say.accept("  usher " + String.join(" ", arguments));
         Path log = folder.resolve("commands.log");
         int status = OsProcess.start(
@@ -179,13 +179,13 @@ final class Demo implements AutoCloseable {
             LockSupport.parkNanos(1_000_000);
             if (System.nanoTime() - nextProgress > 0) {
                 nextProgress = System.nanoTime() + PROGRESS.toNanos();
-                say.accept("  " + people.arrived() + " of " + size.users() + " at their desks");
+                say.accept("  " + people.arrived() + " of " + size.users() + " logged on");
             }
         }
     }
 
     private DemoReport report(People people, long kill) {
-        say.accept("Comparing what was acknowledged with what is there");
+        say.accept("Comparing acknowledged assignments with the brokers' state");
         cluster.awaitPrimary();
         Map<String, String> digests = new TreeMap<>();
         cluster.equalDigests().forEach((broker, digest) -> digests.put(broker, digest.digest()));

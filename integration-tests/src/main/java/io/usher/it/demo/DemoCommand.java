@@ -20,18 +20,18 @@ import picocli.CommandLine.Spec;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = "Three brokers assign sessions while their primary is killed.",
-        exitCodeList = {"0:every promise was kept", "1:a promise was broken, or something failed", "2:wrong usage"})
+        exitCodeList = {"0:all checks passed", "1:a check failed, or an error occurred", "2:wrong usage"})
 public final class DemoCommand implements Callable<Integer> {
 
-    /** Rounds of users that come at a time, at least. */
-    private static final int LEAST_TURNS = 10;
+    /** Minimum number of batches of concurrent users. */
+    private static final int MIN_TURNS = 10;
     /** Default limit of a pool. */
     private static final int SEATS = 250;
 
-    @Option(names = "--users", defaultValue = "3000", description = "Users who ask. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--users", defaultValue = "3000", description = "Number of users. Default: ${DEFAULT-VALUE}.")
     private int users = 3000;
 
-    @Option(names = "--at-a-time", defaultValue = "32", description = "How many at a time. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--at-a-time", defaultValue = "32", description = "Concurrent logons. Default: ${DEFAULT-VALUE}.")
     private int atATime = 32;
 
     @Option(names = "--hosts", defaultValue = "20", description = "Simulated hosts. Default: ${DEFAULT-VALUE}.")
@@ -40,7 +40,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Sets something in the configuration of every broker, for example on a very slow machine.")
+            description = "Sets a configuration key on every broker, for example on a very slow machine.")
     private Map<String, String> settings = new TreeMap<>();
 
     @Option(names = "--folder", required = true, description = "Where brokers and agents keep their data and logs.")
@@ -59,13 +59,13 @@ public final class DemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** With fewer seats the demo would report users without a seat as a broken promise. */
+    /** With fewer seats the demo would report users without a seat as a failed check. */
     private void checkSize() {
-        if (users < LEAST_TURNS * atATime || atATime < 1) {
+        if (users < MIN_TURNS * atATime || atATime < 1) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--users must be at least " + LEAST_TURNS + " times --at-a-time, so that some still come when the"
-                            + " primary is dead; found " + users + " and " + atATime);
+                    "--users must be at least " + MIN_TURNS + " times --at-a-time, so that logons continue after the"
+                            + " primary is killed; found " + users + " and " + atATime);
         }
         if (users > SEATS * (long) hosts) {
             throw new ParameterException(
@@ -87,7 +87,7 @@ public final class DemoCommand implements Callable<Integer> {
         System.out.println();
         System.out.print(report.text());
         boolean kept = report.broken().isEmpty();
-        System.out.println(kept ? "Every promise was kept." : "A promise was BROKEN. Logs are in " + own + ".");
+        System.out.println(kept ? "All checks passed." : "A check FAILED. Logs are in " + own + ".");
         return kept ? 0 : 1;
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The result of the demo, and whether every promise was kept.
+ * The result of the demo, and whether all checks passed.
  *
  * @param users number of users
  * @param visits the users who got an assignment
@@ -35,7 +35,7 @@ record DemoReport(
     private static final int WIDTH = 46;
     private static final int FAILURES_SHOWN = 5;
 
-    /** Returns the broken promises; empty when all were kept. */
+    /** Returns the failed checks; empty if all passed. */
     List<String> broken() {
         List<String> broken = new ArrayList<>();
         if (visits.size() + failures.size() != users) {
@@ -49,14 +49,14 @@ record DemoReport(
         }
         long turnedAway = visits.stream().filter(visit -> !visit.letIn()).count();
         if (turnedAway > 0) {
-            broken.add("every user is let in: " + turnedAway + " were not, with whatever ticket");
+            broken.add("every user is admitted: " + turnedAway + " were not, even with a new ticket");
         }
         long refused = visits.stream().mapToInt(LogonResult::refused).sum();
         if (refused > 0) {
-            broken.add("every good ticket opens the door: " + refused + " did not");
+            broken.add("every valid ticket is accepted: " + refused + " refused");
         }
         if (lost() > 0) {
-            broken.add("what was acknowledged is found afterwards: " + lost() + " are not");
+            broken.add("acknowledged assignments survive: " + lost() + " lost");
         }
         if (twice() > 0) {
             broken.add("nobody has two sessions: " + twice() + " users have");
@@ -109,24 +109,24 @@ record DemoReport(
     /** Returns the report for people. */
     String text() {
         StringBuilder text = new StringBuilder();
-        line(text, "users who asked", "%,d", users);
+        line(text, "users who requested a session", "%,d", users);
         line(text, "assignments acknowledged", "%,d", visits.size());
         line(
                 text,
-                "  let in by their host with the ticket",
+                "  admitted by their host with the ticket",
                 "%,d",
                 visits.stream().filter(LogonResult::letIn).count());
         long late = visits.stream().mapToInt(LogonResult::late).sum();
         if (late > 0) {
-            line(text, "  tickets that ran out, and were asked for again", "%,d: this machine is slow", late);
+            line(text, "  tickets that expired and were requested again", "%,d: this machine is slow", late);
         }
-        line(text, "  found afterwards as acknowledged", "%,d", visits.size() - lost());
+        line(text, "  still present after the failover", "%,d", visits.size() - lost());
         line(text, "users with two sessions", "%,d", twice());
         spread(text);
         line(text, "longest time without an answer after the kill", "%,d ms", pause().toMillis());
-        digests.forEach((broker, digest) -> line(text, "state of " + broker, "%s", shortened(digest)));
+        digests.forEach((broker, digest) -> line(text, "state digest of " + broker, "%s", shortened(digest)));
         failures.stream().limit(FAILURES_SHOWN).forEach(failure -> line(text, "no answer", "%s", failure));
-        broken().forEach(promise -> line(text, "BROKEN", "%s", promise));
+        broken().forEach(promise -> line(text, "FAILED", "%s", promise));
         return text.toString();
     }
 
@@ -138,11 +138,11 @@ record DemoReport(
         Map<String, Integer> sessions = new TreeMap<>();
         hosts.forEach(host -> sessions.put(host, 0));
         visits.forEach(visit -> sessions.merge(visit.host(), 1, Integer::sum));
-        int least = sessions.values().stream().min(Comparator.naturalOrder()).orElse(0);
-        int most = sessions.values().stream().max(Comparator.naturalOrder()).orElse(0);
+        int min = sessions.values().stream().min(Comparator.naturalOrder()).orElse(0);
+        int max = sessions.values().stream().max(Comparator.naturalOrder()).orElse(0);
         double ideal = sessions.isEmpty() ? 0 : visits.size() / (double) sessions.size();
-        line(text, "sessions on a host, least to most", "%d to %d on %d hosts", least, most, sessions.size());
-        line(text, "  ideal, and the busiest host over it", "%.1f, %.3f", ideal, ideal == 0 ? 0 : most / ideal);
+        line(text, "sessions per host", "%d to %d on %d hosts", min, max, sessions.size());
+        line(text, "  mean, and busiest host divided by mean", "%.1f, %.3f", ideal, ideal == 0 ? 0 : max / ideal);
     }
 
     private static void line(StringBuilder text, String what, String format, Object... values) {

@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class People implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** How often a user asks until a host admits the user. */
-    private static final int MOST_TICKETS = 5;
+    private static final int MAX_TICKETS = 5;
     /**
      * A host refuses a bad ticket at once. A later refusal comes from a host that waited without success for a broker,
      * or for its lease.
@@ -64,7 +64,7 @@ final class People implements AutoCloseable {
 
     private void come(int number) {
         Way way = new Way("user-" + number);
-        for (int tickets = 0; tickets < MOST_TICKETS && !way.letIn; tickets++) {
+        for (int tickets = 0; tickets < MAX_TICKETS && !way.letIn; tickets++) {
             CallOutcome<AssignSessionResponse> outcome = client.call(
                     SessionServiceGrpc.getAssignSessionMethod(),
                     AssignSessionRequest.newBuilder()
@@ -74,7 +74,7 @@ final class People implements AutoCloseable {
                             .setClientName("demo")
                             .setRequestId(Farm.newRequestId())
                             .build(),
-                    PATIENCE);
+                    TIMEOUT);
             if (outcome instanceof CallOutcome.Answered<AssignSessionResponse> answered) {
                 way.goTo(answered.answer().getAssignment());
             } else {

@@ -4,23 +4,21 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.usher.it.client.Endpoint;
-import java.nio.file.Path;
+import io.usher.node.command.Main;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Runs the {@code usher} command with JSON output. */
+/**
+ * Runs the {@code usher} command with JSON output. It runs in this JVM: the stories poll with it, and a process for
+ * each call would take one of two cores from the desktops.
+ */
 final class CommandLine {
-    private final Path program;
     private final String servers;
 
-    /**
-     * Creates a command line that knows the brokers.
-     *
-     * @param home folder of the installation
-     */
-    CommandLine(Path home, List<Endpoint> brokers) {
-        this.program = home.resolve("bin").resolve("usher");
+    CommandLine(List<Endpoint> brokers) {
         this.servers = brokers.stream().map(Endpoint::address).collect(Collectors.joining(","));
     }
 
@@ -42,13 +40,16 @@ final class CommandLine {
 
     /** Runs one command and returns what it printed. */
     String run(String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(program.toString());
-        command.addAll(List.of(arguments));
+        List<String> command = new ArrayList<>(List.of(arguments));
         command.add("--server=" + servers);
         // Real desktops keep a small machine busy; a slow answer is no failure here.
         command.add("--timeout=60s");
         command.add("--output=json");
-        return LabCommand.run(command);
+        StringWriter output = new StringWriter();
+        int exit = Main.run(new PrintWriter(output), command.toArray(String[]::new));
+        if (exit != 0) {
+            throw new IllegalStateException("usher " + command + " ended with " + exit + ": " + output);
+        }
+        return output.toString();
     }
 }

@@ -69,7 +69,7 @@ final class DesktopActions {
         DesktopClient window = lab.connect(user, assignment.getEndpoint(), assignment.getTicket(), 0);
         site.awaitState(assignment.getSession(), Session.State.STATE_ACTIVE);
         Waiting.until(
-                "the agent has told which desktop it is",
+                "the agent has reported the session's key",
                 LIMIT,
                 () -> site.session(assignment.getSession()).getHostKey().startsWith("xrdp-"));
         return window;

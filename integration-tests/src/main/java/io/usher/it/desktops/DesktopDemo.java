@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Runs the story of real desktops and prints its steps. Arguments: the source tree, a folder for the brokers and the
- * picture, and whether to stay for a visitor until Enter is pressed. Exit status 0 if every promise was kept.
+ * picture, and whether to stay for a visitor until Enter is pressed. Exit status 0 if all checks passed.
  */
 public final class DesktopDemo {
     private DesktopDemo() {}
@@ -27,7 +27,7 @@ public final class DesktopDemo {
         long start = System.nanoTime();
         List<LabUser> users = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2));
         Path brokers = Files.createTempDirectory(folder, "brokers-");
-        try (TestCluster cluster = DesktopStory.patientCluster().startIn(brokers);
+        try (TestCluster cluster = DesktopStory.clusterWithLongTimeouts().startIn(brokers);
                 DesktopLab lab = DesktopLab.start(sourceTree, users)) {
             DesktopStory story =
                     new DesktopStory(cluster, lab, Installation.ofThisBuild(), users, step -> print(start, step));
@@ -36,7 +36,7 @@ public final class DesktopDemo {
                 String address = story.openPortal(portals);
                 signIn(address, users.get(0));
                 print(start, "alice signs in at the portal with her password of the hosts");
-                print(start, "every promise was kept");
+                print(start, "all checks passed");
                 invite(address, users.get(0), Boolean.parseBoolean(arguments[2]));
             }
         } catch (RuntimeException e) {

@@ -2,10 +2,12 @@ package io.usher.it.desktops;
 
 import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.OsProcess;
+import io.usher.it.cluster.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,11 +116,16 @@ public final class DesktopHost implements AutoCloseable {
                 .anyMatch(program -> processOf(user, program).isPresent());
     }
 
-    /** Logs a user off as the menu of the desktop does: by ending the window manager. */
+    /** Logs a user off as the menu of the desktop does: by ending the window manager, once the desktop is complete. */
     public void logOff(LabUser user) {
-        String windowManager = processOf(user, "openbox")
-                .orElseThrow(() -> new IllegalStateException(user + " has no desktop on " + name));
-        machine.run("sh", "-c", "kill " + windowManager);
+        long xServer = Long.parseLong(
+                desktopOf(user).orElseThrow(() -> new IllegalStateException(user + " has no desktop on " + name)));
+        // Programs of the user's previous desktop may still be ending.
+        Waiting.until(
+                "the desktop of " + user + " has its terminal",
+                Duration.ofSeconds(90),
+                () -> processesOf(user, "xterm").anyMatch(pid -> Long.parseLong(pid) > xServer));
+        machine.run("pkill", "--exact", "--euid", user.name(), "openbox");
     }
 
     /** Whether one of its programs has written a text into its log. */
@@ -140,12 +147,15 @@ public final class DesktopHost implements AutoCloseable {
     }
 
     private Optional<String> processOf(LabUser user, String program) {
+        return processesOf(user, program).findFirst();
+    }
+
+    private Stream<String> processesOf(LabUser user, String program) {
         return machine.run("ps", "-e", "-o", "user:32=,pid=,comm=")
                 .lines()
                 .map(line -> line.strip().split(" +"))
                 .filter(fields -> fields.length == 3 && fields[0].equals(user.name()) && fields[2].equals(program))
-                .map(fields -> fields[1])
-                .findFirst();
+                .map(fields -> fields[1]);
     }
 
     @Override

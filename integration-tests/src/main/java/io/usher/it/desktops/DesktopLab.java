@@ -99,6 +99,14 @@ public final class DesktopLab implements AutoCloseable {
         return server;
     }
 
+    /** Gives a server another address while it runs, as DHCP may. */
+    void changeAddress(LabServer server, String address) {
+        server.machine().run("ip", "address", "delete", server.address() + "/24", "dev", "eth0");
+        server.machine().run("ip", "address", "add", address + "/24", "dev", "eth0");
+        server.machine().run("ip", "route", "add", "default", "via", NETWORK + "1");
+        server.setAddress(address);
+    }
+
     private void plugIn(LabMachine machine, String link, String address) {
         String peer = Long.toString(machine.firstProcess());
         client.runInItsNetwork("ip", "link", "add", link, "type", "veth", "peer", "name", "eth0", "netns", peer);
@@ -107,12 +115,12 @@ public final class DesktopLab implements AutoCloseable {
         machine.run("ip", "link", "set", "eth0", "up");
     }
 
-    /** Returns the words that run the command behind them in the network of the client machine. */
+    /** Returns the command prefix that runs a command in the network of the client machine. */
     List<String> intoClientNetwork() {
         return client.intoItsNetwork();
     }
 
-    /** Returns the words that run the command behind them on the client's screen, in this machine's network. */
+    /** Returns the command prefix that runs a command on the client's screen, in this machine's network. */
     List<String> ontoClientScreen() {
         List<String> words = new ArrayList<>(client.intoAllButItsNetwork());
         words.addAll(List.of("env", "DISPLAY=" + DISPLAY, "HOME=" + clientHome()));

@@ -40,7 +40,7 @@ final class DesktopSite {
     DesktopSite(Path home, List<Endpoint> brokers) {
         this.home = home;
         this.brokers = List.copyOf(brokers);
-        this.usher = new CommandLine(home, brokers);
+        this.usher = new CommandLine(brokers);
     }
 
     /** Publishes a desktop. Its hosts share one machine, so that they differ only in their sessions. */

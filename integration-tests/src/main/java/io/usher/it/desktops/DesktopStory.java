@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Two users, two real session hosts, and three brokers whose primary is killed: runs and checks step by step. A broken
- * promise ends the story with an exception that names it.
+ * Two users, two real session hosts, and three brokers whose primary is killed: runs and checks step by step. A failed
+ * check ends the story with an exception that names it.
  */
 public final class DesktopStory {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -59,14 +59,14 @@ public final class DesktopStory {
      * Brokers that tolerate pauses of two seconds: X servers, window managers and clients of several users run on the
      * same machine.
      */
-    public static ClusterBuilder patientCluster() {
+    public static ClusterBuilder clusterWithLongTimeouts() {
         return TestCluster.aCluster().with("election.least-timeout", "2s").with("election.most-timeout", "4s");
     }
 
     /**
      * Runs the story; keeps a picture of both desktops.
      *
-     * @param logs folder for the logs of hosts and clients if a promise is broken
+     * @param logs folder for the logs of hosts and clients if a check fails
      */
     public void tell(Path picture, Path logs) {
         try {
@@ -111,7 +111,7 @@ public final class DesktopStory {
         tell.accept("all brokers are up again and have the same state");
     }
 
-    /** Opens a portal for the hosts of a story that was told, and returns its address. */
+    /** Opens a portal for the hosts of a finished run, and returns its address. */
     String openPortal(DesktopPortals portals) {
         hosts.forEach(portals::reach);
         site.furnishPortal(alice);
@@ -172,7 +172,7 @@ public final class DesktopStory {
         site.awaitState(assignment.getSession(), Session.State.STATE_ACTIVE);
         String desktop = Waiting.forValue(user + " has a desktop on " + host.name(), LIMIT, () -> host.desktopOf(user));
         Waiting.until(
-                "the agent has told which desktop it is",
+                "the agent has reported the session's key",
                 LIMIT,
                 () -> site.session(assignment.getSession()).getHostKey().startsWith("xrdp-"));
         for (DesktopHost other : hosts) {

@@ -85,7 +85,7 @@ final class FullHostStory {
         DesktopClient window = lab.connect(alice, first.getEndpoint(), first.getTicket(), 0);
         String desktop = Waiting.forValue("alice has a desktop", LIMIT, () -> host.desktopOf(alice));
         Waiting.until(
-                "the agent has told which desktop it is",
+                "the agent has reported the session's key",
                 LIMIT,
                 () -> site.session(first.getSession()).getHostKey().startsWith("xrdp-"));
         site.awaitState(first.getSession(), Session.State.STATE_ACTIVE);

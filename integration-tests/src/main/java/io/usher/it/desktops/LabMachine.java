@@ -82,12 +82,12 @@ final class LabMachine implements AutoCloseable {
         return LabCommand.run(all);
     }
 
-    /** Returns the words that run the command behind them in its network. */
+    /** Returns the command prefix that runs a command in its network. */
     List<String> intoItsNetwork() {
         return List.of("nsenter", "--target", Long.toString(firstProcess), "--net", "--");
     }
 
-    /** Returns the words that run the command behind them on it, but in the network of this machine. */
+    /** Returns the command prefix that runs a command on it, but in the network of this machine. */
     List<String> intoAllButItsNetwork() {
         return List.of("nsenter", "--target", Long.toString(firstProcess), "--mount", "--pid", "--ipc", "--");
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A machine of the lab as it comes from its installation: with systemd, and with files of its own, which end with it.
+ * A machine of the lab as it is after a fresh installation: with systemd, and with files of its own, which end with it.
  * It has the programs of this machine, and none of its services.
  */
 public final class LabServer implements AutoCloseable {
@@ -20,8 +20,8 @@ public final class LabServer implements AutoCloseable {
             """;
 
     private final String name;
-    private final String address;
     private final LabMachine machine;
+    private String address;
 
     private LabServer(String name, String address, LabMachine machine) {
         this.name = name;
@@ -63,6 +63,15 @@ public final class LabServer implements AutoCloseable {
         return address;
     }
 
+    void setAddress(String address) {
+        this.address = address;
+    }
+
+    /** Returns the path by which this machine reaches one of its files. */
+    Path file(String path) {
+        return Path.of("/proc/" + machine.firstProcess() + "/root" + path);
+    }
+
     LabMachine machine() {
         return machine;
     }
@@ -76,14 +85,14 @@ public final class LabServer implements AutoCloseable {
         return machine.type("cd /root && " + line);
     }
 
-    /** Takes its power away, and its disk with it. */
+    /** Powers it off and discards its disk. */
     @Override
     public void close() {
         machine.close();
         removeGroups();
     }
 
-    /** The kernel keeps the groups of processes that have ended. */
+    /** The kernel keeps cgroups after their processes have exited. */
     private void removeGroups() {
         LabCommand.run(List.of("bash", "-c", REMOVE_GROUPS, name));
     }

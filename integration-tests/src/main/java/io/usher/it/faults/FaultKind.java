@@ -6,25 +6,23 @@ import java.util.Locale;
 
 /** The faults and changes, in the order of the table. */
 enum FaultKind {
-    NOTHING("nothing at all, for comparison", Site.PLAIN, "-"),
-    KILL("primary killed", Site.PLAIN, "p50 150, longest 400"),
-    PAUSE("primary paused", Site.PLAIN, "p50 500, longest 800"),
-    PARTITION("primary cut off from the others", Site.RELAYED, "p50 500, longest 800"),
-    HANG("disk of the primary hangs", Site.ON_DISKS, "p50 1,500, longest 2,000"),
-    FULL("disk of the primary full", Site.ON_DISKS, "longest 3,000"),
-    PROMOTE("promotion", Site.PLAIN, "p99 50, none failed"),
-    FAILBACK("failback", Site.PLAIN, "p99 50, none failed"),
-    ADD("broker added", Site.PLAIN, "p99 50, none failed"),
-    REMOVE("broker removed", Site.PLAIN, "p99 50, none failed");
+    NOTHING("no fault, for comparison", Site.PLAIN),
+    KILL("primary killed", Site.PLAIN),
+    PAUSE("primary paused", Site.PLAIN),
+    PARTITION("primary cut off from the others", Site.RELAYED),
+    HANG("disk of the primary hangs", Site.ON_DISKS),
+    FULL("disk of the primary full", Site.ON_DISKS),
+    PROMOTE("promotion", Site.PLAIN),
+    FAILBACK("failback", Site.PLAIN),
+    ADD("broker added", Site.PLAIN),
+    REMOVE("broker removed", Site.PLAIN);
 
     private final String title;
     private final Site site;
-    private final String goal;
 
-    FaultKind(String title, Site site, String goal) {
+    FaultKind(String title, Site site) {
         this.title = title;
         this.site = site;
-        this.goal = goal;
     }
 
     /** The brokers that a trial needs. */
@@ -63,11 +61,6 @@ enum FaultKind {
 
     Site site() {
         return site;
-    }
-
-    /** Returns the target, in milliseconds. */
-    String goal() {
-        return goal;
     }
 
     FaultInjection on(UsherSite brokers) {

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 /** Writes the figures, as a table for people and as JSON for programs. */
 record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
 
-    private static final String ROW = "%-34s%8s%8s%13s%9s%9s%10s  %s%n";
+    private static final String ROW = "%-34s%8s%8s%13s%9s%9s%10s%n";
 
     /** Whether every call was answered in the end. */
     boolean isWithoutFailures() {
@@ -27,7 +27,7 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
                 Load beside: %d assignments a second, asked in the same way.
 
                 """.formatted(Runtime.getRuntime().availableProcessors(), load));
-        text.append(ROW.formatted("what", "trials", "failed", "asked again", "p50", "p99", "longest", "goal"));
+        text.append(ROW.formatted("what", "trials", "failed", "asked again", "p50", "p99", "longest"));
         trials.forEach((kind, all) -> row(text, kind, all));
         return text.toString();
     }
@@ -41,8 +41,7 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
                 all.stream().mapToLong(Trial::askedAgain).sum(),
                 millis(percentile(pauses, 50)),
                 millis(percentile(pauses, 99)),
-                millis(percentile(pauses, 100)),
-                kind.goal()));
+                millis(percentile(pauses, 100))));
     }
 
     private static String millis(double value) {
@@ -70,7 +69,7 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
         try {
             return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(report);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("numbers and names must become JSON", e);
+            throw new IllegalStateException("cannot write the report as JSON", e);
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.usher.it.faults;
 
 import io.usher.it.bench.UsherSite;
+import io.usher.it.campaign.Campaign;
 import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +15,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -24,24 +28,28 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "faults",
         mixinStandardHelpOptions = true,
-        description = "Measures how long nobody is served around faults and planned changes of three real brokers.",
-        exitCodeList = {"0:measured", "1:a call was never answered, or a trial failed", "2:wrong usage"})
+        description = "Measures the downtime of three real brokers during faults and planned changes.",
+        exitCodeList = {
+            "0:passed",
+            "1:a call was never answered, a trial failed, or a guarantee was violated",
+            "2:wrong usage"
+        })
 public final class FaultsCommand implements Callable<Integer> {
 
-    private static final int MOST_TRIALS = 10_000;
+    private static final int MAX_TRIALS = 10_000;
     /** The calls that wait out the longest pause must fit into the queues of the brokers and of the prober. */
-    private static final int MOST_LOAD = 10_000;
+    private static final int MAX_LOAD = 10_000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--trials", defaultValue = "3", description = "Of each kind. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--trials", defaultValue = "3", description = "Trials of each kind. Default: ${DEFAULT-VALUE}.")
     private int trials = 3;
 
     @Option(
             names = "--only",
             split = ",",
-            description = "Some of: nothing, kill, pause, partition, hang, full, promote, failback, add, remove.")
+            description = "Any of: nothing, kill, pause, partition, hang, full, promote, failback, add, remove.")
     private Set<FaultKind> only = EnumSet.allOf(FaultKind.class);
 
     @Option(
@@ -49,13 +57,22 @@ public final class FaultsCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "2000",
             paramLabel = "RATE",
-            description = "So many assignments a second beside the probes; without a number ${FALLBACK-VALUE}.")
+            description = "Background assignments per second; without a value ${FALLBACK-VALUE}.")
     private int load;
 
-    @Option(names = "--heap", description = "A fixed heap for each broker. Default: as 'usher server' has it.")
+    @Option(names = "--heap", description = "A fixed heap for each broker. Default: that of 'usher server'.")
     private Optional<String> heap = Optional.empty();
 
-    @Option(names = "--out", required = true, description = "Folder for the figures and the brokers' data.")
+    @Option(
+            names = "--campaign",
+            paramLabel = "MINUTES",
+            description = "Injects random faults for this long and checks the history, instead of measuring.")
+    private Optional<Integer> campaign = Optional.empty();
+
+    @Option(names = "--seed", description = "Determines the faults of a campaign. Default: a random one.")
+    private Optional<Long> seed = Optional.empty();
+
+    @Option(names = "--out", required = true, description = "Folder for the results and the brokers' data.")
     private Path out = Path.of("");
 
     /** Runs the command and ends the JVM with its exit status. */
@@ -67,12 +84,18 @@ public final class FaultsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (trials < 1 || trials > MOST_TRIALS) {
-            throw new ParameterException(
-                    spec.commandLine(), "--trials must be 1 to " + MOST_TRIALS + ", found " + trials);
+        if (campaign.isPresent()) {
+            return runCampaign(campaign.get());
         }
-        if (load < 0 || load > MOST_LOAD) {
-            throw new ParameterException(spec.commandLine(), "--load must be 0 to " + MOST_LOAD + ", found " + load);
+        if (seed.isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--seed needs --campaign");
+        }
+        if (trials < 1 || trials > MAX_TRIALS) {
+            throw new ParameterException(
+                    spec.commandLine(), "--trials must be 1 to " + MAX_TRIALS + ", found " + trials);
+        }
+        if (load < 0 || load > MAX_LOAD) {
+            throw new ParameterException(spec.commandLine(), "--load must be 0 to " + MAX_LOAD + ", found " + load);
         }
         Path folder = Files.createDirectories(out).toAbsolutePath();
         FaultReport report = new FaultReport(measure(folder), load);
@@ -85,6 +108,24 @@ public final class FaultsCommand implements Callable<Integer> {
         return report.isWithoutFailures() ? 0 : 1;
     }
 
+    private int runCampaign(int minutes) throws IOException {
+        if (minutes < 1) {
+            throw new ParameterException(spec.commandLine(), "--campaign must be at least 1 minute, found " + minutes);
+        }
+        for (String option : List.of("--trials", "--only", "--load", "--heap")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new ParameterException(spec.commandLine(), option + " cannot be combined with --campaign");
+            }
+        }
+        Path folder = Files.createDirectories(out).toAbsolutePath();
+        if (!ClusterBuilder.canHaveFailingDisks(folder) || !ClusterBuilder.canHaveClocks()) {
+            System.err.println("a campaign needs root, loop devices, the package faketime, and ext4 at " + folder);
+            return ExitCode.USAGE;
+        }
+        long chosen = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000));
+        return new Campaign(folder, System.out::println).run(chosen, Duration.ofMinutes(minutes)) ? 0 : 1;
+    }
+
     private SortedMap<FaultKind, List<Trial>> measure(Path folder) throws InterruptedException {
         SortedMap<FaultKind, List<Trial>> results = new TreeMap<>();
         for (FaultKind.Site kind : FaultKind.Site.values()) {
@@ -95,7 +136,7 @@ public final class FaultsCommand implements Callable<Integer> {
                 continue;
             }
             if (kind == FaultKind.Site.ON_DISKS && !ClusterBuilder.canHaveDisks(folder)) {
-                System.out.println("left out, since disks in files need root and loop devices: "
+                System.out.println("skipped, because disk faults need root and loop devices: "
                         + String.join(
                                 ", ", wanted.stream().map(FaultKind::title).toList()));
                 continue;

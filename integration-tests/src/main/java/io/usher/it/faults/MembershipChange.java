@@ -17,7 +17,7 @@ final class MembershipChange implements FaultInjection {
     private final TestCluster cluster;
     private final Membership membership;
     private final boolean adds;
-    private Optional<ServerProcess> newcomer = Optional.empty();
+    private Optional<ServerProcess> joiner = Optional.empty();
 
     private MembershipChange(UsherSite site, boolean adds) {
         this.cluster = site.cluster();
@@ -37,8 +37,8 @@ final class MembershipChange implements FaultInjection {
     public void prepare() {
         ServerProcess primary = cluster.awaitPrimary();
         // An id is never used again.
-        ServerProcess fresh = cluster.startNewcomer("n" + System.nanoTime(), primary);
-        newcomer = Optional.of(fresh);
+        ServerProcess fresh = cluster.startJoiningBroker("n" + System.nanoTime(), primary);
+        joiner = Optional.of(fresh);
         Waiting.until(
                 fresh + " to wait for its vote",
                 PrimaryFault.LIMIT,
@@ -51,26 +51,26 @@ final class MembershipChange implements FaultInjection {
     @Override
     public void strike() {
         if (adds) {
-            membership.add(cluster.awaitPrimary(), newcomer.orElseThrow());
+            membership.add(cluster.awaitPrimary(), joiner.orElseThrow());
         } else {
             remove();
         }
     }
 
     private void remove() {
-        membership.remove(cluster.awaitPrimary(), newcomer.orElseThrow());
+        membership.remove(cluster.awaitPrimary(), joiner.orElseThrow());
     }
 
     @Override
     public void awaitEnd() {
         if (!adds) {
-            newcomer.orElseThrow().awaitEnd(PrimaryFault.LIMIT);
+            joiner.orElseThrow().awaitEnd(PrimaryFault.LIMIT);
         }
     }
 
     @Override
     public void undo() {
-        ServerProcess fresh = newcomer.orElseThrow();
+        ServerProcess fresh = joiner.orElseThrow();
         if (adds) {
             remove();
             fresh.awaitEnd(PrimaryFault.LIMIT);

@@ -69,8 +69,8 @@ final class Trials {
         Trial last;
         do {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("brokers that nothing happens to must answer within " + STEADY
-                        + "; is the machine busy otherwise?");
+                throw new IllegalStateException(
+                        "brokers without a fault must answer within " + STEADY + "; is the machine busy otherwise?");
             }
             last = once(new NoFault());
         } while (last.pause().compareTo(STEADY) > 0 || last.askedAgain() > 0);
@@ -78,7 +78,7 @@ final class Trials {
 
     private Trial once(FaultInjection fault) throws InterruptedException {
         fault.prepare();
-        try (Pulse pulse = Pulse.start(site, PROBES_PER_SECOND + load)) {
+        try (FixedRateLoad pulse = FixedRateLoad.start(site, PROBES_PER_SECOND + load)) {
             Thread.sleep(BEFORE.toMillis());
             long struck = System.nanoTime();
             fault.strike();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /**
  * Preserves the complete log of brokers for the check: creates a hard link to every log segment outside the broker's
  * folder, so that it remains when the broker purges it after a snapshot. The broker is not affected, and does not use
- * the links. Thread-safe.
+ * the links. Segments on another file system are copied once they are closed, the open ones on request. Thread-safe.
  */
 public final class LogKeeper implements Closeable {
 
@@ -41,7 +41,7 @@ public final class LogKeeper implements Closeable {
      * Starts to preserve segments.
      *
      * @param sources folders of brokers; a log may be anywhere below
-     * @param kept folder on the same file system, created here
+     * @param kept folder that is created here
      */
     public LogKeeper(List<Path> sources, Path kept) {
         this.sources = List.copyOf(sources);
@@ -54,35 +54,63 @@ public final class LogKeeper implements Closeable {
         var unused = clock.scheduleWithFixedDelay(this::keep, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Links every present segment. */
-    public synchronized void keep() {
+    /** Preserves every present segment that is complete or can be linked. */
+    public void keep() {
+        keep(false);
+    }
+
+    /** Also copies the open segments, which a broker drops when it installs a snapshot or loses its disk. */
+    public void keepAll() {
+        keep(true);
+    }
+
+    private synchronized void keep(boolean withOpenOnes) {
         for (Path source : sources) {
             for (Path segment : segmentsBelow(source)) {
-                keep(segment);
+                keep(segment, sources.indexOf(source), withOpenOnes);
             }
         }
     }
 
-    private void keep(Path segment) {
+    private void keep(Path segment, int source, boolean withOpenOnes) {
         try {
-            // The name changes when a segment is closed; the file itself stays the same.
-            Object file = Files.getAttribute(segment, "unix:ino");
-            Path folder = Files.createDirectories(kept.resolve(file.toString()));
-            try (var names = Files.list(folder)) {
-                if (names.findAny().isEmpty()) {
-                    Files.createLink(folder.resolve(segment.getFileName()), segment);
-                }
+            if (Files.getAttribute(segment, "unix:dev").equals(Files.getAttribute(kept, "unix:dev"))) {
+                link(segment);
+            } else if (withOpenOnes || !String.valueOf(segment.getFileName()).contains("inprogress")) {
+                copy(segment, source);
             }
         } catch (NoSuchFileException | FileAlreadyExistsException e) {
-            // Renamed or purged between the listing and the link: the next round finds it under its new name.
+            // Renamed or purged since the listing: the next round finds it under its new name.
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep " + segment, e);
         }
     }
 
+    /** After a truncation a segment of the same name may have other entries. */
+    private void copy(Path segment, int source) throws IOException {
+        Path copy = kept.resolve(
+                        source + "-" + Files.getLastModifiedTime(segment).toMillis())
+                .resolve(segment.getFileName());
+        if (!Files.exists(copy)) {
+            Files.createDirectories(copy.getParent());
+            Files.copy(segment, copy);
+        }
+    }
+
+    private void link(Path segment) throws IOException {
+        // The name changes when a segment is closed; the file itself stays the same.
+        Object file = Files.getAttribute(segment, "unix:ino");
+        Path folder = Files.createDirectories(kept.resolve(file.toString()));
+        try (var names = Files.list(folder)) {
+            if (names.findAny().isEmpty()) {
+                Files.createLink(folder.resolve(segment.getFileName()), segment);
+            }
+        }
+    }
+
     /** Returns all segments that ever existed, for {@link LogReader}. Brokers should be down. */
     public List<Path> segments() {
-        keep();
+        keepAll();
         return segmentsBelow(kept);
     }
 

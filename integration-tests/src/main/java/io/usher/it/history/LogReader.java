@@ -36,12 +36,26 @@ public final class LogReader {
      * @throws IllegalStateException when an entry up to there is in none of the segments
      */
     public static CommittedLog read(Collection<Path> segments, long committed) {
+        return upTo(committed, merge(segments));
+    }
+
+    /** Returns all entries of a site that has failed. The last ones may not have been committed. */
+    public static CommittedLog readAll(Collection<Path> segments) {
+        SortedMap<Long, LogEntryProto> entries = merge(segments);
+        return entries.isEmpty() ? new CommittedLog(List.of(), -1, 0) : upTo(entries.lastKey(), entries);
+    }
+
+    private static SortedMap<Long, LogEntryProto> merge(Collection<Path> segments) {
         SortedMap<Long, LogEntryProto> entries = new TreeMap<>();
         for (Path segment : segments) {
             for (LogEntryProto entry : entriesOf(segment)) {
                 entries.merge(entry.getIndex(), entry, (one, other) -> one.getTerm() >= other.getTerm() ? one : other);
             }
         }
+        return entries;
+    }
+
+    private static CommittedLog upTo(long committed, SortedMap<Long, LogEntryProto> entries) {
         List<CommittedCommand> commands = new ArrayList<>();
         for (long index = entries.isEmpty() ? 0 : entries.firstKey(); index <= committed; index++) {
             LogEntryProto entry = entries.get(index);
@@ -82,6 +96,10 @@ public final class LogReader {
     }
 
     private static List<LogEntryProto> entriesOf(Path segment) {
+        if (segment.toFile().length() == 0) {
+            // A power cut can leave a new segment empty.
+            return List.of();
+        }
         LogSegmentPath path = Objects.requireNonNull(
                 LogSegmentPath.matchLogSegment(segment), () -> segment + " is not the name of a log segment");
         List<LogEntryProto> entries = new ArrayList<>();

@@ -68,23 +68,24 @@ public final class Recorder implements Closeable {
     }
 
     private static String json(Operation operation) {
-        String told;
+        String outcomeJson;
         if (operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered) {
-            told = "\"outcome\":\"answered\",\"broker\":" + quoted(answered.broker()) + ",\"answer\":"
+            outcomeJson = "\"outcome\":\"answered\",\"broker\":" + quoted(answered.broker()) + ",\"answer\":"
                     + json(answered.answer());
         } else if (operation.outcome() instanceof CallOutcome.Refused<?> refused) {
-            told = "\"outcome\":\"refused\",\"reason\":" + quoted(refused.reason()) + ",\"details\":"
+            outcomeJson = "\"outcome\":\"refused\",\"reason\":" + quoted(refused.reason()) + ",\"details\":"
                     + quoted(refused.details().toString());
         } else if (operation.outcome() instanceof CallOutcome.NotDone<?> notDone) {
-            told = "\"outcome\":\"not done\",\"reason\":" + quoted(notDone.reason());
+            outcomeJson = "\"outcome\":\"not done\",\"reason\":" + quoted(notDone.reason());
         } else {
-            told = "\"outcome\":\"unknown\",\"story\":"
+            outcomeJson = "\"outcome\":\"unknown\",\"story\":"
                     + quoted(operation.outcome().toString());
         }
         return "{\"op\":" + operation.number() + ",\"client\":" + quoted(operation.client()) + ",\"method\":"
                 + quoted(operation.method()) + ",\"invoked\":"
                 + operation.span().invokedNanos() + ",\"returned\":"
-                + operation.span().returnedNanos() + ",\"request\":" + json(operation.request()) + "," + told + "}";
+                + operation.span().returnedNanos() + ",\"request\":" + json(operation.request()) + "," + outcomeJson
+                + "}";
     }
 
     private static String json(Message message) {

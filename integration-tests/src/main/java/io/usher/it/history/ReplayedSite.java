@@ -74,8 +74,8 @@ final class ReplayedSite {
         if (answer instanceof Answer.Queued queued) {
             return QueueMapping.ended(queued);
         }
-        if (answer instanceof Answer.SessionAnswer told) {
-            return SessionMapping.toProto(told.session());
+        if (answer instanceof Answer.SessionAnswer typed) {
+            return SessionMapping.toProto(typed.session());
         }
         if (answer instanceof Answer.Redeemed redeemed) {
             return AgentMapping.admitted(redeemed.user(), ((RedeemTicket) command).epoch());
@@ -87,32 +87,32 @@ final class ReplayedSite {
     }
 
     private static Message settings(Answer answer) {
-        if (answer instanceof Answer.HostAnswer told) {
-            return HostMapping.toProto(told.host());
+        if (answer instanceof Answer.HostAnswer typed) {
+            return HostMapping.toProto(typed.host());
         }
-        if (answer instanceof Answer.PoolAnswer told) {
-            return PoolMapping.toProto(told.pool());
+        if (answer instanceof Answer.PoolAnswer typed) {
+            return PoolMapping.toProto(typed.pool());
         }
-        if (answer instanceof Answer.ResourceAnswer told) {
-            return ResourceMapping.toProto(told.resource());
+        if (answer instanceof Answer.ResourceAnswer typed) {
+            return ResourceMapping.toProto(typed.resource());
         }
-        if (answer instanceof Answer.FolderAnswer told) {
-            return FolderMapping.toProto(told.folder());
+        if (answer instanceof Answer.FolderAnswer typed) {
+            return FolderMapping.toProto(typed.folder());
         }
-        if (answer instanceof Answer.BindingAnswer told) {
-            return BindingMapping.toProto(told.binding());
+        if (answer instanceof Answer.BindingAnswer typed) {
+            return BindingMapping.toProto(typed.binding());
         }
-        if (answer instanceof Answer.ScheduleAnswer told) {
-            return ScheduleMapping.toProto(told.schedule());
+        if (answer instanceof Answer.ScheduleAnswer typed) {
+            return ScheduleMapping.toProto(typed.schedule());
         }
-        if (answer instanceof Answer.SiteAnswer told) {
-            return SiteMapping.toProto(told.site());
+        if (answer instanceof Answer.SiteAnswer typed) {
+            return SiteMapping.toProto(typed.site());
         }
-        if (answer instanceof Answer.RoleAnswer told) {
-            return RoleMapping.toProto(told.grant());
+        if (answer instanceof Answer.RoleAnswer typed) {
+            return RoleMapping.toProto(typed.grant());
         }
-        if (answer instanceof Answer.BrokerAnswer told) {
-            return BrokerMapping.toProto(told.broker());
+        if (answer instanceof Answer.BrokerAnswer typed) {
+            return BrokerMapping.toProto(typed.broker());
         }
         return Empty.getDefaultInstance();
     }

@@ -46,10 +46,10 @@ final class Responses {
     }
 
     /** Whether an error agrees with the log. The API writes keys in lower case without blanks and shortens values. */
-    static boolean agree(Map<String, String> expected, Map<String, String> told) {
+    static boolean agree(Map<String, String> expected, Map<String, String> actual) {
         return expected.entrySet().stream().allMatch(detail -> {
             String found =
-                    told.getOrDefault(detail.getKey().toLowerCase(Locale.ROOT).replace(' ', '_'), "");
+                    actual.getOrDefault(detail.getKey().toLowerCase(Locale.ROOT).replace(' ', '_'), "");
             return found.endsWith("…")
                     ? detail.getValue().startsWith(found.substring(0, found.length() - 1))
                     : found.equals(detail.getValue());

@@ -22,10 +22,10 @@ import java.util.function.UnaryOperator;
 public final class WitnessCheck {
 
     static final String LOST = "acknowledged and not in the log";
-    static final String UNWANTED = "in the log and told not to be done";
+    static final String UNWANTED = "in the log although reported as not done";
     static final String WRONG_ANSWER = "answer differs from the log";
     static final String WRONG_READ = "read differs from the log";
-    static final String STALE = "older than what had been told before";
+    static final String STALE = "older than an earlier answer";
     static final String FAULT = "a broker reported a defect";
 
     private final CommittedLog log;
@@ -41,7 +41,7 @@ public final class WitnessCheck {
         this.comparable = comparable;
     }
 
-    /** Checks everything that the records allow; without violations the promises were kept. */
+    /** Checks everything that the records allow; no violations means that all guarantees held. */
     public static List<Violation> check(History history, CommittedLog log) {
         return check(history, log, UnaryOperator.identity());
     }
@@ -185,7 +185,7 @@ public final class WitnessCheck {
         Timeline timeline = new Timeline();
         Map<String, Long> firstAsked = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            timeline.told(operation.span().returnedNanos(), revisionTold(operation));
+            timeline.observed(operation.span().returnedNanos(), returnedRevision(operation));
             firstAsked.merge(
                     Responses.requestId(operation.request()), operation.span().invokedNanos(), WitnessCheck::earlier);
         }
@@ -196,7 +196,7 @@ public final class WitnessCheck {
                 violations.add(new Violation(
                         STALE,
                         about(operation) + " shows revision " + ReadCheck.revision(operation) + ", and " + readFloor
-                                + " had been told"));
+                                + " had been returned"));
             }
             String request = Responses.requestId(operation.request());
             NavigableMap<LogPosition, ExpectedAnswer> places = byRequest.getOrDefault(request, new TreeMap<>());
@@ -206,7 +206,7 @@ public final class WitnessCheck {
                 violations.add(new Violation(
                         STALE,
                         about(operation) + " stands at " + places.firstKey() + ", and " + floor
-                                + " had been told before it was asked"));
+                                + " had been returned before it was sent"));
             }
         }
     }
@@ -216,7 +216,7 @@ public final class WitnessCheck {
         return a - b < 0 ? a : b;
     }
 
-    private long revisionTold(Operation operation) {
+    private long returnedRevision(Operation operation) {
         if (operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered) {
             return Responses.header(answered.answer())
                     .map(ResponseHeader::getRevision)
@@ -224,8 +224,8 @@ public final class WitnessCheck {
         }
         NavigableMap<LogPosition, ExpectedAnswer> places =
                 byRequest.getOrDefault(Responses.requestId(operation.request()), new TreeMap<>());
-        boolean told = operation.outcome() instanceof CallOutcome.Refused<?> && !places.isEmpty();
-        return told ? places.firstKey().index() : 0;
+        boolean observed = operation.outcome() instanceof CallOutcome.Refused<?> && !places.isEmpty();
+        return observed ? places.firstKey().index() : 0;
     }
 
     private static String texts(Map<LogPosition, ExpectedAnswer> answers) {
@@ -239,10 +239,10 @@ public final class WitnessCheck {
 
     /** Describes a request and its answer. */
     static String about(Operation operation) {
-        String told = operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered
+        String observed = operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered
                 ? Responses.text(answered.answer()) + " by " + answered.broker()
                 : operation.outcome().toString();
         return "#" + operation.number() + " " + operation.client() + " " + operation.method() + " "
-                + Responses.text(operation.request()) + " told " + told;
+                + Responses.text(operation.request()) + " told " + observed;
     }
 }

@@ -24,7 +24,7 @@ public final class PlacementBenchCommand implements Callable<Integer> {
 
     private static final String SMALL = "100";
     private static final String LARGE = "10000";
-    private static final double MOST = 1.5;
+    private static final double MAX = 1.5;
     private static final int ROUNDS = 5;
 
     /**
@@ -54,7 +54,7 @@ public final class PlacementBenchCommand implements Callable<Integer> {
                 ratios.add(large.get(round) / small.get(round));
             }
             double ratio = median(ratios);
-            reached &= ratio <= MOST;
+            reached &= ratio <= MAX;
             lines.add(String.format(
                     Locale.ROOT,
                     "%-16s%12.2f%14.2f%8.2f  (%.2f-%.2f)",
@@ -67,7 +67,7 @@ public final class PlacementBenchCommand implements Callable<Integer> {
         }
         System.out.printf(
                 Locale.ROOT,
-                "%nC1  microseconds for a logon, the whole command in the core; medians of %d rounds (goal 1.5)%n",
+                "%nmicroseconds for a logon, the whole command in the core; medians of %d rounds%n",
                 ROUNDS);
         System.out.printf("%-16s%12s%14s%8s%n", "method", "100 hosts", "10,000 hosts", "ratio");
         lines.forEach(System.out::println);

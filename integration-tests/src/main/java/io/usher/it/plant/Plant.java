@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The bugs that can be planted. Each changes one method, and a test shows that the checker finds it. Two entries are no
- * bugs, but turn a broker into one of the next release.
+ * The bugs that can be planted. Each changes one method, and a test shows that the checker finds it. Two entries are
+ * not bugs, but turn a broker into one of the next release.
  */
 public enum Plant {
     /** Snapshots omit the answer window: a retry after a restart has a second effect. */
@@ -22,9 +22,16 @@ public enum Plant {
     UNCHECKED_FENCE("io.usher.core.decide.TicketDecider", "refuseTicket", Spoilers.StaleFenceAccepted.class),
     /** Every read is answered from the broker's own state, even on a broker that has been isolated for long. */
     STALE_READS("io.usher.node.replication.client.LinearizableReads", "read", Spoilers.AnythingGoes.class),
-    /** No bug: the release after this one, which supports one feature level more. */
+    /** Entries of the log are written, and acknowledged without an fsync. */
+    MISSING_FSYNC(
+            "org.apache.ratis.server.raftlog.segmented.BufferedWriteChannel",
+            "flushBuffer",
+            Spoilers.SeemsSynced.class),
+    /** A broker that starts reads its term, but not its vote. */
+    FORGOTTEN_VOTE("org.apache.ratis.server.impl.ServerState", "initialize", Spoilers.WithoutVote.class),
+    /** Not a bug: simulates a next release that supports one more feature level. */
     NEXT_FEATURE_LEVEL("io.usher.core.model.broker.FeatureLevel", "highest", Spoilers.OneLevelMore.class),
-    /** No bug: in the release after this one folders may hold what needs its feature level. */
+    /** Not a bug: simulates a next release in which creating a folder needs a higher feature level. */
     NEXT_FOLDERS("io.usher.core.command.Command", "needs", Spoilers.FoldersNeedMore.class);
 
     private final String type;

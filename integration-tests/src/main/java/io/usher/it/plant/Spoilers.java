@@ -11,6 +11,8 @@ import io.usher.node.replication.Freshness;
 import java.util.Optional;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
 
 /** Changes an argument or the result of a method. The code of these methods is copied into the changed one. */
 // The copied code assigns the result, which the surrounding code returns.
@@ -79,6 +81,26 @@ final class Spoilers {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(value = 0, readOnly = false) Freshness freshness) {
             freshness = Freshness.STALE;
+        }
+    }
+
+    /** Marks what was just written as synced. */
+    static final class SeemsSynced {
+        private SeemsSynced() {}
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.FieldValue(value = "forced", readOnly = false) boolean forced) {
+            forced = true;
+        }
+    }
+
+    /** Replaces the vote with none. */
+    static final class WithoutVote {
+        private WithoutVote() {}
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.FieldValue(value = "votedFor", readOnly = false) @Nullable RaftPeerId votedFor) {
+            votedFor = null;
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Watches all sessions, over a connection of its own, and counts the events without decoding them: a thousand decoders
- * would take the processors from the brokers.
+ * would starve the brokers of CPU.
  */
 final class CountingWatcher implements StreamObserver<Integer>, AutoCloseable {
 

@@ -24,15 +24,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * A host that sends what an agent sends and does nothing else: ten thousand real agents would take the processors from
- * the brokers. When a busy broker ends its stream, it opens another and repeats what was not answered. Thread-safe.
+ * A host that sends what an agent sends and does nothing else: ten thousand real agents would starve the brokers of
+ * CPU. When a busy broker ends its stream, it opens another and repeats what was not answered. Thread-safe.
  */
 final class LightHost implements StreamObserver<ConnectResponse> {
 
     private static final long MEMORY_BYTES = 64L << 30;
     private static final Set<Status.Code> BUSY = Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
     private static final Set<String> UNDECIDED = Set.of("OUTCOME_UNKNOWN", "NO_PRIMARY");
-    private static final int MOST_REPETITIONS = 10;
+    private static final int MAX_REPETITIONS = 10;
 
     /** One for all hosts, since making keys takes long. A broker does the same work for each host anyway. */
     private static final String KEY = HostKey.generate().instance();
@@ -148,7 +148,7 @@ final class LightHost implements StreamObserver<ConnectResponse> {
 
     @Override
     public synchronized void onNext(ConnectResponse message) {
-        if (UNDECIDED.contains(message.getRedeemResult().getRefusalReason()) && ++repetitions < MOST_REPETITIONS) {
+        if (UNDECIDED.contains(message.getRedeemResult().getRefusalReason()) && ++repetitions < MAX_REPETITIONS) {
             Sent again = unanswered.remove();
             unanswered.add(again);
             broker.onNext(again.message().get().build());
@@ -167,7 +167,7 @@ final class LightHost implements StreamObserver<ConnectResponse> {
             case REGISTERED, LEASE_RENEWED, REDEEM_RESULT, INVENTORY_TAKEN ->
                 unanswered.remove().answer().complete(null);
             default -> {
-                // News of the site need no action of a host that checks no tickets.
+                // A host that checks no tickets can ignore site updates.
             }
         }
     }
@@ -187,7 +187,7 @@ final class LightHost implements StreamObserver<ConnectResponse> {
     public synchronized void onError(Throwable cause) {
         if (BUSY.contains(Status.fromThrowable(cause).getCode())
                 && !channel.isShutdown()
-                && ++repetitions < MOST_REPETITIONS) {
+                && ++repetitions < MAX_REPETITIONS) {
             broker = AgentServiceGrpc.newStub(channel).connect(this);
             unanswered.addFirst(new Sent(this::registration, new CompletableFuture<>()));
             unanswered.forEach(sent -> broker.onNext(sent.message().get().build()));

@@ -50,7 +50,7 @@ final class LightHosts implements AutoCloseable {
     void beginRoutine() {
         for (LightHost host : hosts.subList(inRoutine, hosts.size())) {
             repeat(PING_INTERVAL, () -> ping(host));
-            repeat(AgentSettings.Timing.USUAL.inventory(), host::sendInventory);
+            repeat(AgentSettings.Timing.DEFAULT.inventory(), host::sendInventory);
         }
         inRoutine = hosts.size();
     }
@@ -107,7 +107,7 @@ final class LightHosts implements AutoCloseable {
     }
 
     /** Returns the number of users on the fullest host. */
-    int mostSessions() {
+    int maxSessions() {
         return hosts.stream().mapToInt(LightHost::sessions).max().orElse(0);
     }
 

@@ -15,9 +15,7 @@ final class LogonStorm {
         ScaleSite site = run.site();
         site.hosts().growTo(Math.max(1, run.size() / SEATS), site.cluster().endpoints());
         site.hosts().beginRoutine();
-        run.print(
-                "%d hosts; goal for 10,000 (C5): no error, no limit exceeded, p99 under 1,000 ms",
-                site.hosts().count());
+        run.print("%d hosts", site.hosts().count());
         run.print("round  logons  p50, ms  p99, ms  longest ping, ms  brokers, us each  seats of a host  fullest host");
         for (int round = 1; round <= run.rounds(); round++) {
             for (int seats : List.of(SEATS, SEATS / 10)) {
@@ -38,7 +36,7 @@ final class LogonStorm {
         double longestPing = site.hosts().pingWaits().getMaxValue() / 1e6;
         requireFull(site);
         site.hosts().admit(storm.users());
-        int fullest = site.hosts().mostSessions();
+        int fullest = site.hosts().maxSessions();
         run.print(
                 "%5d %7d %8.0f %8.0f %17.0f %17d %16d %13d",
                 round, logons, storm.millis(50), storm.millis(99), longestPing, used / 1_000 / logons, seats, fullest);

@@ -14,14 +14,14 @@ final class ManyHosts {
 
     static void measure(ScaleRun run) throws IOException, InterruptedException {
         ScaleSite site = run.site();
-        run.print("each host reports its load every 5 s; goal for 10,000 (C4): under 10 %% of a core, 200 KB/s of log");
+        run.print("each host reports its load every 5 s");
         run.print(" hosts  registered in, s  brokers, %% of a core  log, KB/s  pings  their p99, ms");
         for (int hosts : List.of(run.size() / 10, run.size())) {
             long begin = System.nanoTime();
             site.hosts().growTo(hosts, site.cluster().endpoints());
             double seconds = (System.nanoTime() - begin) / 1e9;
             site.hosts().beginRoutine();
-            // For the compilers, and for the first ping of each host.
+            // Warms up the JIT, and allows for the first ping of each host.
             Thread.sleep(run.period().toMillis());
             run.print("%6d %17.1f %s", hosts, seconds, cost(run));
         }

@@ -24,11 +24,11 @@ final class ManySessions {
 
     private static final int SESSIONS_PER_HOST = 100;
 
-    /** Batches of logons that a rate is the median of. Each brings one more session for each host. */
+    /** A rate is the median over this many batches of logons. Each brings one more session for each host. */
     private static final int BATCHES = 5;
 
     private static final int STEADY_RATE = 200;
-    private static final String ROW = "%-58s %9.0f  %s";
+    private static final String ROW = "%-58s %9.0f";
 
     private final ScaleRun run;
     private final ScaleSite site;
@@ -61,17 +61,16 @@ final class ManySessions {
                                 .filter(broker -> !broker.equals(spare))
                                 .map(ServerProcess::endpoint)
                                 .toList());
-        run.print(
-                "%d hosts; goals for 1,000,000 sessions on 10,000", site.hosts().count());
+        run.print("%d hosts", site.hosts().count());
         site.hosts().all(host -> host.addUnassigned(SESSIONS_PER_HOST / 10));
-        run.print(ROW, "a tenth: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare), "");
+        run.print(ROW, "a tenth: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare));
         site.hosts().all(host -> host.addUnassigned(SESSIONS_PER_HOST - SESSIONS_PER_HOST / 10 - 2 * BATCHES));
-        // For the compilers, and for the keys of the hosts.
+        // Warms up the JIT, and allows for the keys of the hosts.
         logOn();
         printRate("full", logOn());
         site.hosts().all(LightHost::sendInventory);
         site.requireSessions(site.hosts().count() * SESSIONS_PER_HOST);
-        run.print(ROW, "full: primary resident, MiB", (double) BrokerFigures.residentMebibytes(primary), "");
+        run.print(ROW, "full: primary resident, MiB", (double) BrokerFigures.residentMebibytes(primary));
     }
 
     /** Returns the assignments a second of each batch. Its users arrive after it. */
@@ -100,19 +99,16 @@ final class ManySessions {
         site.hosts().all(LightHost::sendInventory);
         double used = site.processorTime().minus(before).toMillis();
         double written = BrokerFigures.logSize(primary).since(log);
-        run.print(ROW, "full: all inventories once more: brokers, ms", used, "");
-        run.print(ROW, "full: all inventories once more: log, KB", written / 1e3, "");
+        run.print(ROW, "full: all inventories once more: brokers, ms", used);
+        run.print(ROW, "full: all inventories once more: log, KB", written / 1e3);
     }
 
     /** No call asks for a snapshot. A backup is one, copied and encoded in the same way but without pauses. */
     private void snapshot() throws IOException, InterruptedException {
         LongSummaryStatistics copies = BrokerFigures.snapshotCopies(primary);
         if (copies.getCount() > 0) {
-            run.print(
-                    ROW,
-                    "longest copy of the state in " + copies.getCount() + " snapshots, ms",
-                    (double) copies.getMax(),
-                    "P5: 50");
+            run.print(ROW, "longest copy of the state in " + copies.getCount() + " snapshots, ms", (double)
+                    copies.getMax());
         }
         NewUsers.Batch without =
                 site.logons().steadily(STEADY_RATE, run.period().dividedBy(2));
@@ -130,12 +126,12 @@ final class ManySessions {
             site.hosts().admit(beside.users());
         } while (!backup.isDone());
         backup.join();
-        run.print(ROW, "full: longest wait of a logon, ms", without.millis(100), "");
-        run.print(ROW, "full: the same beside a backup of " + (bytes.get() >> 20) + " MiB, ms", longest, "P5: 50");
+        run.print(ROW, "full: longest wait of a logon, ms", without.millis(100));
+        run.print(ROW, "full: the same beside a backup of " + (bytes.get() >> 20) + " MiB, ms", longest);
     }
 
     private void restart() throws IOException {
-        run.print(ROW, "full: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare), "C2: 2,048");
+        run.print(ROW, "full: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare));
         int sessions = site.pool().getPool().getSessionCount();
         spare.kill();
         long begin = System.nanoTime();
@@ -157,16 +153,16 @@ final class ManySessions {
         }
     }
 
-    /** The small site is measured last: at first the compilers would take the processors. */
+    /** The small site is measured last: at first the JIT would compete for the CPU. */
     private void empty() throws IOException, InterruptedException {
         site.logOffEverybody();
-        run.print(ROW, "all ended: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare), "");
+        run.print(ROW, "all ended: live heap, MiB", (double) BrokerFigures.heapMebibytes(spare));
         printRate("up to a twentieth", logOn());
         site.logOffEverybody();
         for (int periods = 1; periods <= run.rounds(); periods++) {
             Thread.sleep(run.period().toMillis());
             String since = "all ended for " + run.period().multipliedBy(periods).toSeconds() + " s";
-            run.print(ROW, since + ": primary resident, MiB", (double) BrokerFigures.residentMebibytes(primary), "");
+            run.print(ROW, since + ": primary resident, MiB", (double) BrokerFigures.residentMebibytes(primary));
         }
     }
 }

@@ -25,9 +25,8 @@ final class ManyWatchers {
         site.hosts().beginRoutine();
         // For the compilers.
         site.logons().atFullSpeed(10 * burst(run));
-        run.print("goal for 1,000 watchers (C6): assignments at most 10 %% slower than without");
         run.print("                 at %d a second:                         a burst of %d:", STEADY_RATE, burst(run));
-        run.print("round  watchers  p50, ms  p99, ms  brokers, %% of a core   a second  all told, s  brokers, s");
+        run.print("round  watchers  p50, ms  p99, ms  brokers, %% of a core   a second  all sent, s  brokers, s");
         for (int round = 1; round <= run.rounds(); round++) {
             for (int count : List.of(0, run.size() / 10, run.size())) {
                 long revision = site.pool().getHeader().getRevision();

@@ -21,11 +21,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench --scale",
         mixinStandardHelpOptions = true,
-        description = "Measures a large site of three brokers on this machine, at a tenth of a size and at the whole.",
+        description = "Measures a large site of three brokers on this machine, at 10 percent and at full size.",
         exitCodeList = {"0:measured", "1:a call failed or an invariant broke", "2:wrong usage"})
 public final class ScaleCommand implements Callable<Integer> {
 
-    /** What can be measured, each with the size of its goal, the seconds of its period, and its rounds. */
+    /** What can be measured, each with its default size, the seconds of its period, and its rounds. */
     private enum Subject {
         HOSTS(ManyHosts::measure, 10_000, 15, 1),
         SESSIONS(ManySessions::measure, 1_000_000, 8, 15),
@@ -47,7 +47,7 @@ public final class ScaleCommand implements Callable<Integer> {
         }
     }
 
-    private static final int LEAST_SIZE = 50;
+    private static final int MIN_SIZE = 50;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -55,13 +55,13 @@ public final class ScaleCommand implements Callable<Integer> {
     @Parameters(index = "0", description = "hosts, sessions, storm or watchers.")
     private Subject subject = Subject.HOSTS;
 
-    @Parameters(index = "1", arity = "0..1", description = "How many. Default: as many as the goal names.")
+    @Parameters(index = "1", arity = "0..1", description = "Size to measure. The default depends on the kind.")
     private Optional<Integer> size = Optional.empty();
 
-    @Option(names = "--rounds", description = "How often storms, watchers and the last look at memory are repeated.")
+    @Option(names = "--rounds", description = "Repetitions of storms, watchers and the final memory measurement.")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--jvm", paramLabel = "OPTION", description = "One more option for the brokers, as --jvm=-Xmx2g.")
+    @Option(names = "--jvm", paramLabel = "OPTION", description = "JVM option for the brokers, such as --jvm=-Xmx2g.")
     private List<String> jvmOptions = List.of();
 
     @Option(names = "--out", required = true, description = "Folder for the brokers' data and output.")
@@ -78,10 +78,10 @@ public final class ScaleCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         int many = size.orElse(subject.size);
         int often = rounds.orElse(subject.rounds);
-        if (many < LEAST_SIZE || often < 1) {
+        if (many < MIN_SIZE || often < 1) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "expected a size of " + LEAST_SIZE + " or more and at least 1 round, found " + many + " and "
+                    "expected a size of " + MIN_SIZE + " or more and at least 1 round, found " + many + " and "
                             + often);
         }
         ClusterBuilder brokers =

@@ -31,7 +31,7 @@ record ScaleSite(TestCluster cluster, UsherClient client, LightHosts hosts, NewU
     /** Longer than a measurement, so that no session ends by itself. */
     private static final Duration LOST_AFTER = Duration.ofMinutes(10);
 
-    private static final int MOST_SEATS = 100_000;
+    private static final int MAX_SEATS = 100_000;
 
     static ScaleSite start(ClusterBuilder brokers, Path folder) {
         TestCluster cluster = brokers.startIn(folder);
@@ -42,7 +42,7 @@ record ScaleSite(TestCluster cluster, UsherClient client, LightHosts hosts, NewU
             Farm.setLeases(client, LightHosts.PING_INTERVAL.multipliedBy(4), LOST_AFTER);
             Farm.setUp(
                     client,
-                    Pool.newBuilder().setMaxSessionsPerHost(MOST_SEATS).setTicketLifetime(Durations.fromSeconds(60)));
+                    Pool.newBuilder().setMaxSessionsPerHost(MAX_SEATS).setTicketLifetime(Durations.fromSeconds(60)));
             return new ScaleSite(cluster, client, new LightHosts(), new NewUsers(primary));
         } catch (RuntimeException e) {
             cluster.close();
@@ -62,7 +62,7 @@ record ScaleSite(TestCluster cluster, UsherClient client, LightHosts hosts, NewU
         return broker.pid().orElseThrow(() -> new IllegalStateException(broker + " has ended; see " + broker.log()));
     }
 
-    /** Returns the processor time of all brokers so far, without that of their compilers, which comes to an end. */
+    /** Returns the processor time of all brokers so far, without JIT compilation, which is temporary. */
     Duration processorTime() {
         List<Long> pids = cluster.brokers().stream().map(ScaleSite::pid).toList();
         return ProcessorTime.of(pids).minus(ProcessorTime.ofCompilers(pids));
@@ -79,7 +79,7 @@ record ScaleSite(TestCluster cluster, UsherClient client, LightHosts hosts, NewU
     }
 
     void liftLimitOfSeats() {
-        setSeatsPerHost(MOST_SEATS);
+        setSeatsPerHost(MAX_SEATS);
     }
 
     GetPoolResponse pool() {

@@ -9,7 +9,7 @@ import java.util.function.IntFunction;
 /** Runs many requests, a limited number of them at a time. */
 final class Window {
 
-    private static final long PATIENCE_SECONDS = 90;
+    private static final long TIMEOUT_SECONDS = 90;
 
     private Window() {}
 
@@ -38,8 +38,8 @@ final class Window {
     }
 
     private static void take(Semaphore free, int places) throws InterruptedException {
-        if (!free.tryAcquire(places, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("a request was not answered within " + PATIENCE_SECONDS + " s");
+        if (!free.tryAcquire(places, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException("a request was not answered within " + TIMEOUT_SECONDS + " s");
         }
     }
 }

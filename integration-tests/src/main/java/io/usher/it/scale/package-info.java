@@ -1,4 +1,4 @@
-/** Measures a large site: many hosts, many sessions, a storm of logons, many watchers. */
+/** Measures a large site: many hosts, many sessions, a logon storm, many watchers. */
 @NullMarked
 package io.usher.it.scale;
 

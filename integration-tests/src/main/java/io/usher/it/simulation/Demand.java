@@ -16,14 +16,14 @@ enum Demand {
     HEAVY_TAILED {
         @Override
         double cores(SplittableRandom chance) {
-            double cut = 1 - Math.pow(LEAST_CORES / MOST_CORES, SHAPE);
-            return LEAST_CORES / Math.pow(1 - chance.nextDouble() * cut, 1 / SHAPE);
+            double cut = 1 - Math.pow(MIN_CORES / MAX_CORES, SHAPE);
+            return MIN_CORES / Math.pow(1 - chance.nextDouble() * cut, 1 / SHAPE);
         }
     };
 
     private static final double MEAN_CORES = 0.1;
-    private static final double LEAST_CORES = 0.04;
-    private static final double MOST_CORES = 2;
+    private static final double MIN_CORES = 0.04;
+    private static final double MAX_CORES = 2;
     private static final double SHAPE = 1.5;
 
     abstract double cores(SplittableRandom chance);

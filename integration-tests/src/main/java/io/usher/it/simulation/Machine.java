@@ -10,7 +10,7 @@ package io.usher.it.simulation;
  */
 record Machine(int cores, int seats, int weight, int idlePercent) {
 
-    static final int USUAL_WEIGHT = 100;
+    static final int DEFAULT_WEIGHT = 100;
     /** With average sessions in all seats, a host uses four fifths of its processors and memory. */
     static final int SEATS_PER_CORE = 8;
 
@@ -18,7 +18,7 @@ record Machine(int cores, int seats, int weight, int idlePercent) {
 
     /** Returns a host with as many seats as it can carry. */
     static Machine ofSize(int cores) {
-        return new Machine(cores, cores * SEATS_PER_CORE, USUAL_WEIGHT, 0);
+        return new Machine(cores, cores * SEATS_PER_CORE, DEFAULT_WEIGHT, 0);
     }
 
     Machine withSeats(int other) {
@@ -39,6 +39,6 @@ record Machine(int cores, int seats, int weight, int idlePercent) {
 
     /** Returns the share of the load that this host should have: its size times its weight. */
     double share() {
-        return (double) cores * weight / USUAL_WEIGHT;
+        return (double) cores * weight / DEFAULT_WEIGHT;
     }
 }

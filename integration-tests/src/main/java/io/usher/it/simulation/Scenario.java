@@ -54,7 +54,7 @@ record Scenario(Kind kind, int hosts, int before, int storm, int reportSeconds) 
         long startMillis(SplittableRandom chance) {
             return isEqual() && this != EQUAL_VARIED_STARTS
                     ? Fleet.SUPPOSED_START_MILLIS
-                    : chance.nextLong(LEAST_START_MILLIS, MOST_START_MILLIS);
+                    : chance.nextLong(MIN_START_MILLIS, MAX_START_MILLIS);
         }
 
         /** Returns the host of that number. Sizes and weights are mixed so that every size occurs with every weight. */
@@ -82,10 +82,10 @@ record Scenario(Kind kind, int hosts, int before, int storm, int reportSeconds) 
     private static final long QUIET_MILLIS = 300_000;
     private static final long STORM_MILLIS = 60_000;
     private static final long SETTLING_MILLIS = 60_000;
-    private static final long LEAST_WAY_MILLIS = 1_000;
-    private static final long MOST_WAY_MILLIS = 4_000;
-    private static final long LEAST_START_MILLIS = 10_000;
-    private static final long MOST_START_MILLIS = 30_000;
+    private static final long MIN_CONNECT_MILLIS = 1_000;
+    private static final long MAX_CONNECT_MILLIS = 4_000;
+    private static final long MIN_START_MILLIS = 10_000;
+    private static final long MAX_START_MILLIS = 30_000;
 
     List<Machine> machines() {
         List<Machine> machines = new ArrayList<>(hosts);
@@ -106,7 +106,7 @@ record Scenario(Kind kind, int hosts, int before, int storm, int reportSeconds) 
         for (int user = 0; user < before + storm; user++) {
             boolean early = user < before;
             long at = early ? chance.nextLong(QUIET_MILLIS) : quietMillis() + chance.nextLong(STORM_MILLIS);
-            long arrives = at + chance.nextLong(LEAST_WAY_MILLIS, MOST_WAY_MILLIS);
+            long arrives = at + chance.nextLong(MIN_CONNECT_MILLIS, MAX_CONNECT_MILLIS);
             long start = kind.startMillis(chance);
             logons.add(new Logon(user, at, arrives, start, kind.demand().cores(chance)));
         }

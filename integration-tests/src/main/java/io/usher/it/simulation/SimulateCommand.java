@@ -18,19 +18,19 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "simulate",
         mixinStandardHelpOptions = true,
-        description = "Simulates storms of logons: how evenly the core fills a pool, beside plain algorithms.",
+        description = "Simulates logon storms and compares how evenly Usher and simple algorithms fill a pool.",
         exitCodeList = {"0:simulated", "1:failed", "2:wrong usage"})
 public final class SimulateCommand implements Callable<Integer> {
 
     // Fewer hosts would have too few seats.
-    private static final int LEAST_HOSTS = 200;
-    private static final int MOST_HOSTS = 20_000;
-    private static final int MOST_SEEDS = 1_000;
+    private static final int MIN_HOSTS = 200;
+    private static final int MAX_HOSTS = 20_000;
+    private static final int MAX_SEEDS = 1_000;
 
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
-    @Option(names = "--quick", description = "Seconds: 200 hosts, two seeds, old reports only.")
+    @Option(names = "--quick", description = "Quick run: 200 hosts, two seeds, stale reports only.")
     private boolean quick;
 
     @Option(names = "--hosts", description = "Only pools of this many hosts, 200 to 20000.")
@@ -39,7 +39,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--seeds", description = "How many pools of 200 hosts of each kind, 1 to 1000.")
     private Optional<Integer> seeds = Optional.empty();
 
-    @Option(names = "--out", required = true, description = "Folder for figures and picture.")
+    @Option(names = "--out", required = true, description = "Folder for the results and the chart.")
     private Path out = Path.of("");
 
     /** Runs the command and ends the JVM with its exit status. */
@@ -50,8 +50,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        hosts.ifPresent(number -> requireRange("--hosts", number, LEAST_HOSTS, MOST_HOSTS));
-        seeds.ifPresent(number -> requireRange("--seeds", number, 1, MOST_SEEDS));
+        hosts.ifPresent(number -> requireRange("--hosts", number, MIN_HOSTS, MAX_HOSTS));
+        seeds.ifPresent(number -> requireRange("--seeds", number, 1, MAX_SEEDS));
         SimulationPlan plan = quick ? SimulationPlan.quick() : SimulationPlan.full();
         plan = hosts.map(plan::withHosts).orElse(plan);
         plan = seeds.map(plan::withSeeds).orElse(plan);
@@ -90,10 +90,10 @@ public final class SimulateCommand implements Callable<Integer> {
         return new SimulationReport(samples);
     }
 
-    private void requireRange(String option, int found, int least, int most) {
-        if (found < least || found > most) {
+    private void requireRange(String option, int found, int min, int max) {
+        if (found < min || found > max) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(), option + " must be " + least + " to " + most + ", found " + found);
+                    spec.commandLine(), option + " must be " + min + " to " + max + ", found " + found);
         }
     }
 

@@ -16,8 +16,8 @@ record SimulationPlan(List<Scenario> scenarios, int seeds) {
 
     private static final List<Integer> AGES = List.of(1, 10, OLD_REPORTS);
     private static final int STORM = 10_000;
-    /** In a storm on more hosts than this, logons grow with the hosts; otherwise most hosts would get none. */
-    private static final int MOST_HOSTS_FOR_STORM = 1_000;
+    /** In a logon storm on more hosts than this, logons grow with the hosts; otherwise most hosts would get none. */
+    private static final int MAX_HOSTS_FOR_STORM = 1_000;
 
     private static final int BEFORE_PER_HOST = 25;
     private static final int FULL_SEEDS = 75;
@@ -70,8 +70,8 @@ record SimulationPlan(List<Scenario> scenarios, int seeds) {
     }
 
     private static Scenario scenario(Kind kind, int hosts, int age) {
-        int storm = STORM * Math.max(1, hosts / MOST_HOSTS_FOR_STORM);
-        int before = kind.demand() == Demand.EQUAL ? 0 : BEFORE_PER_HOST * Math.min(hosts, MOST_HOSTS_FOR_STORM);
+        int storm = STORM * Math.max(1, hosts / MAX_HOSTS_FOR_STORM);
+        int before = kind.demand() == Demand.EQUAL ? 0 : BEFORE_PER_HOST * Math.min(hosts, MAX_HOSTS_FOR_STORM);
         return new Scenario(kind, hosts, before, storm, age);
     }
 }

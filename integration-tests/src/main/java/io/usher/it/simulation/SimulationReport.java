@@ -96,7 +96,7 @@ record SimulationReport(List<SimulationSample> samples) {
         try {
             return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(report) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("numbers and names must become JSON", e);
+            throw new IllegalStateException("cannot write the report as JSON", e);
         }
     }
 }

@@ -44,7 +44,7 @@ public final class CheckedRun implements AutoCloseable {
     /**
      * Starts to record.
      *
-     * @param folder of this run; the brokers' folders are on the same file system
+     * @param folder of this run
      * @param seed of the run, for the record
      */
     public CheckedRun(TestCluster cluster, Path folder, long seed) {
@@ -91,6 +91,11 @@ public final class CheckedRun implements AutoCloseable {
         return watcher;
     }
 
+    /** Preserves the log as it is now, before a fault can take it from the brokers' disks. */
+    public void keepLog() {
+        keeper.keepAll();
+    }
+
     /** Returns the recorder, for clients that a test creates itself. */
     public Recorder recorder() {
         return recorder;
@@ -113,7 +118,18 @@ public final class CheckedRun implements AutoCloseable {
         fleet.ifPresent(HostFleet::close);
         committed = Math.max(committed, cluster.awaitEqualDigests());
         cluster.brokers().parallelStream().forEach(ServerProcess::stop);
-        CommittedLog log = LogReader.read(keeper.segments(), committed);
+        return check(LogReader.read(keeper.segments(), committed), comparable);
+    }
+
+    /** Ends a run whose brokers cannot reach the same state, and checks it against whatever their disks hold. */
+    public Result abort() {
+        watchers.forEach(Watcher::close);
+        fleet.ifPresent(HostFleet::close);
+        cluster.brokers().forEach(ServerProcess::end);
+        return check(LogReader.readAll(keeper.segments()), UnaryOperator.identity());
+    }
+
+    private Result check(CommittedLog log, UnaryOperator<Session> comparable) {
         List<WatchRecord> watched = watchers.stream().map(Watcher::record).toList();
         History history = new History(
                 recorder.operations(),

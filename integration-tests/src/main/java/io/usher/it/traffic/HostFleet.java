@@ -10,8 +10,8 @@ import io.usher.it.history.Stay;
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
-import io.usher.node.agent.lease.KernelBootClock;
 import io.usher.node.agent.load.SimulatedLoadSource;
+import io.usher.node.process.KernelBootClock;
 import io.usher.node.wire.BrokerConnections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +55,7 @@ public final class HostFleet implements AutoCloseable {
     private void add(int number, Shape shape) {
         String name = String.format(Locale.ROOT, "h%02d", number);
         HostLine line = new HostLine(name, recorder);
-        BrokerConnections to = new BrokerConnections(address -> NettyChannelBuilder.forTarget(address)
+        BrokerConnections to = new BrokerConnections(address -> NettyChannelBuilder.forTarget(direct(address))
                 .usePlaintext()
                 .intercept(line)
                 .build());
@@ -68,11 +68,20 @@ public final class HostFleet implements AutoCloseable {
         hosts.put(name, new FleetHost(name, line, host -> new Agent(settings, parts(host, number, to), threads)));
     }
 
+    /** Agents learn the names under which brokers behind proxies know each other; only those can resolve them. */
+    private String direct(String address) {
+        String port = address.substring(address.lastIndexOf(':'));
+        return brokers.stream()
+                .filter(known -> address.contains(".localhost:") && known.endsWith(port))
+                .findFirst()
+                .orElse(address);
+    }
+
     private static Agent.Parts parts(FleetHost host, int number, BrokerConnections to) {
         try {
             return new Agent.Parts(host, new SimulatedLoadSource(host::active, number), new KernelBootClock(), to);
         } catch (IOException e) {
-            throw new UncheckedIOException("this machine does not tell its boot time", e);
+            throw new UncheckedIOException("cannot read this machine's boot time", e);
         }
     }
 

@@ -20,13 +20,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that write and read without a pause, each at only one broker. They never retry, so a call that a broker does
- * not answer within the default deadline has failed. So has a read that misses the previous write.
+ * Clients that write and read all the time, each at only one broker. They never retry, so a call that a broker does not
+ * answer within the default deadline has failed. So has a read that misses the previous write.
  */
 public final class SteadyCalls implements AutoCloseable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofMillis(2);
+    /** Far shorter than a change of primary, and long enough to leave the processors to a broker that starts. */
+    private static final Duration PAUSE = Duration.ofMillis(30);
+
     private static final AtomicInteger CLIENTS = new AtomicInteger();
 
     private final UsherClient client;

@@ -26,15 +26,12 @@ class RatioTest {
     }
 
     @Test
-    void aRateMustReachItsGoalAndATimeStayBelowIt() {
+    void byProcessorTimeComparesRatesAsRatesAndTimesAsTimes() {
         List<BenchSample> samples = Stream.concat(rates(Subject.ASSIGNMENT, 200), rates(Subject.ECHO, 100))
                 .toList();
         Ratio time =
                 Ratio.times("", Figure.processorTime(Subject.ASSIGNMENT, 1), Figure.processorTime(Subject.ECHO, 1));
 
-        assertThat(RATIO.goal(2).verdict(samples)).isEqualTo("at least 2.0: reached");
-        assertThat(RATIO.goal(3).verdict(samples)).isEqualTo("at least 3.0: MISSED");
-        assertThat(time.goal(0.3).verdict(samples)).isEqualTo("at most 0.3: MISSED");
         assertThat(RATIO.byProcessorTime().orElseThrow().spread(samples).median())
                 .isEqualTo(2);
         assertThat(time.byProcessorTime().orElseThrow().spread(samples).median())

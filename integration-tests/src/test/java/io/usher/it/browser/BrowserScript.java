@@ -31,7 +31,7 @@ public final class BrowserScript {
             assumeTrue(
                     Stream.of(System.getenv("PATH").split(File.pathSeparator))
                             .anyMatch(place -> Files.isExecutable(Path.of(place, tool))),
-                    "tests in a browser need " + tool + "; scripts/test installs it");
+                    "tests in a browser need " + tool + "; scripts/test --full installs it");
         }
     }
 

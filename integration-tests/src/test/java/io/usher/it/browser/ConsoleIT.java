@@ -10,7 +10,7 @@ import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.node.enrollment.EnrollmentClient;
-import io.usher.node.enrollment.EnrollmentClient.Newcomer;
+import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
 import io.usher.node.enrollment.JoinTokenText;
 import io.usher.node.pki.CertificateRequest;
 import io.usher.node.pki.Holder;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The console in Chromium, against real brokers. The stories stand in the scripts. */
 class ConsoleIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
     private final SiteExtension site = new SiteExtension();
@@ -71,7 +71,7 @@ class ConsoleIT {
         assertThat(command).matches("usher host join usher_\\S+ --pool=office\n");
         JoinTokenText token = JoinTokenText.parse(command.split(" ", -1)[3]);
         assertThat(new EnrollmentClient(token, site.folder().resolve("h1"))
-                        .join(new Newcomer("h1", List.of(), Optional.of("office")), PATIENCE)
+                        .join(new JoinRequest("h1", List.of(), Optional.of("office")), TIMEOUT)
                         .pool())
                 .contains("office");
     }
@@ -93,7 +93,7 @@ class ConsoleIT {
                         List.of("server", "--storage-first-start", "--config", configuration.toString()));
         Path log = site.folder().resolve("b1.log");
         site.keep(OsProcess.start("b1", command, log)::kill);
-        Waiting.until("b1 serves", PATIENCE, () -> says(log, "serving calls over HTTP", "wrote RegisterBroker"));
+        Waiting.until("b1 serves", TIMEOUT, () -> says(log, "serving calls over HTTP", "wrote RegisterBroker"));
     }
 
     private static boolean says(Path log, String... texts) {

@@ -75,7 +75,7 @@ class PeopleTest {
     void aGoodTicketThatIsRefusedBreaksAPromise() {
         DemoReport report = reportOf(new Site("forged", 30_000));
 
-        assertThat(report.broken()).containsExactly("every good ticket opens the door: 1 did not");
+        assertThat(report.broken()).containsExactly("every valid ticket is accepted: 1 refused");
     }
 
     /** One user comes, after the kill. */

@@ -37,7 +37,8 @@ class AgentlessDesktopsIT {
     @Test
     @Timeout(value = 8, unit = TimeUnit.MINUTES)
     void usersComeBackToTheirHostsWhileDrainsKeepOthersOut() {
-        try (TestCluster cluster = DesktopStory.patientCluster().withBrokers(1).startIn(folder);
+        try (TestCluster cluster =
+                        DesktopStory.clusterWithLongTimeouts().withBrokers(1).startIn(folder);
                 DesktopLab lab = DesktopLab.start(Path.of(".."), List.of(alice, bob))) {
             try {
                 tell(cluster, lab);
@@ -51,11 +52,12 @@ class AgentlessDesktopsIT {
         cluster.awaitPrimary();
         Path home = Installation.ofThisBuild().home();
         DesktopSite site = new DesktopSite(home, cluster.endpoints());
-        CommandLine usher = new CommandLine(home, cluster.endpoints());
+        CommandLine usher = new CommandLine(cluster.endpoints());
         DesktopHost xrdp = lab.addHost("xrdp", AgentlessDesktopsIT::listenOnTheNetwork);
         DesktopHost shadow = withShadowServer(lab.addHost("shadow"));
         site.publish();
-        String gateway = startGateway(lab.addHost("gateway"), cluster);
+        DesktopHost gatewayMachine = lab.addHost("gateway");
+        String gateway = startGateway(gatewayMachine, cluster);
         usher.run("host", "add", xrdp.address() + ":3390", "--id=xrdp", "--pool=desktops", "--agentless");
         usher.run("host", "add", shadow.endpoint(), "--id=shadow", "--pool=desktops", "--agentless");
         site.awaitHost(xrdp);
@@ -76,6 +78,13 @@ class AgentlessDesktopsIT {
         site.open(shadow, false);
         assertThat(visit(lab, site, bob, gateway, SHADOW_COLOUR).getName()).isEqualTo(ofBob.getName());
         assertThat(xrdp.desktopOf(bob)).isEmpty();
+
+        // A name is no second factor.
+        usher.run("security", "update", "--second-factor=required");
+        lab.connect(alice, gateway, 0).awaitEnd(LIMIT);
+        assertThat(gatewayMachine.log("gateway.out")).content().contains("reason=second_factor_required user='alice'");
+        usher.run("security", "update", "--second-factor-exempt=10.99.0.0/24");
+        visit(lab, site, alice, gateway, XRDP_COLOUR);
     }
 
     /** Connects, sees the background of the host, and closes the window. */

@@ -37,7 +37,7 @@ class ApplicationsIT {
     @SuppressWarnings("SystemOut")
     void everyTileDoesWhatItSaysInATabAndInAStockClient() throws IOException {
         BrowserScript.assumeTools();
-        TestCluster cluster = test.start(DesktopStory.patientCluster());
+        TestCluster cluster = test.start(DesktopStory.clusterWithLongTimeouts());
         DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), USERS));
         try {
             Map<String, Object> facts = startSite(cluster, lab);

@@ -15,25 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/** The main story of real desktops is that of {@code scripts/demo --desktops}, which the full run also executes. */
 @Tag("desktops")
 class DesktopsIT {
     private static final Logger LOG = LoggerFactory.getLogger(DesktopsIT.class);
 
     @TempDir
     private Path brokers;
-
-    @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void usersFindTheirRealDesktopsAgainThoughThePrimaryIsKilled() {
-        List<LabUser> users = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2));
-        Path target = Path.of("target").toAbsolutePath();
-        Path sourceTree = Path.of("..").toAbsolutePath().normalize();
-        try (TestCluster cluster = DesktopStory.patientCluster().startIn(brokers);
-                DesktopLab lab = DesktopLab.start(sourceTree, users)) {
-            new DesktopStory(cluster, lab, Installation.ofThisBuild(), users, LOG::info)
-                    .tell(target.resolve("desktops.png"), target.resolve("desktops-logs"));
-        }
-    }
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -44,7 +32,7 @@ class DesktopsIT {
         List<LabUser> users = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2));
         Path target = Path.of("target").toAbsolutePath();
         Path sourceTree = Path.of("..").toAbsolutePath().normalize();
-        try (TestCluster cluster = DesktopStory.patientCluster().startIn(brokers);
+        try (TestCluster cluster = DesktopStory.clusterWithLongTimeouts().startIn(brokers);
                 DesktopLab lab = DesktopLab.start(sourceTree, users)) {
             new FullHostStory(cluster, lab, Installation.ofThisBuild().home(), users, LOG::info)
                     .tell(target.resolve("full-host-logs"));

@@ -53,7 +53,7 @@ class HostFeaturesIT {
     @BeforeAll
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     static void startTwoHosts() {
-        cluster = DesktopStory.patientCluster().startIn(folder);
+        cluster = DesktopStory.clusterWithLongTimeouts().startIn(folder);
         STARTED.add(cluster);
         lab = DesktopLab.start(Path.of(".."), List.of(ALICE, BOB));
         STARTED.add(0, lab);
@@ -100,6 +100,28 @@ class HostFeaturesIT {
         site.open(ALICE, h2, "anywhere");
         // By sessions alone bob would go to h1.
         site.open(BOB, h2, "anywhere");
+    }
+
+    @Test
+    void aStrictSiteLetsNobodyLogOnWithTheTicketOfAnother() {
+        site.change("security update --strict", "security update --no-strict");
+
+        logOnAsAliceWithTheTicketOf("guest");
+        Waiting.until(
+                "her new desktop has ended", LIMIT, () -> h1.desktopOf(ALICE).isEmpty());
+        assertThat(h1.hasLogged("agent.out", "its user=alice had no ticket")).isTrue();
+
+        Desktop own = site.open(ALICE, h1, "desktop");
+        site.leave(own);
+        logOnAsAliceWithTheTicketOf("visitor");
+        assertThat(site.open(ALICE, h1, "desktop").xServer()).isEqualTo(own.xServer());
+    }
+
+    /** Returns when the host has closed the connection. */
+    private static void logOnAsAliceWithTheTicketOf(String user) {
+        Assignment other = site.assign("--user=" + user + " desktop");
+        assertThat(other.getEndpoint()).isEqualTo(h1.endpoint());
+        lab.connect(ALICE, other.getEndpoint(), other.getTicket(), 0).awaitEnd(LIMIT);
     }
 
     @Test
@@ -208,10 +230,6 @@ class HostFeaturesIT {
                 CompletableFuture.supplyAsync(() -> site.assign("--user=bob scarce --wait=80s"));
         Waiting.until("bob waits", LIMIT, () -> site.run("queue list").contains("\"bob\""));
 
-        Waiting.until(
-                "the desktop has started",
-                LIMIT,
-                () -> h1.machine().run("ps", "-e").contains("xterm"));
         h1.logOff(ALICE);
 
         site.awaitEnd(ALICE, h1, first);

@@ -1,6 +1,7 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -8,13 +9,17 @@ import io.grpc.ManagedChannel;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc.LogonServiceBlockingStub;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
+import io.usher.proto.v1.SignIn;
+import io.usher.proto.v1.SignInServiceGrpc;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +28,7 @@ import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +79,7 @@ class HostLogonIT {
 
                 checkPasswords(host);
                 logOnWithOneTimePasswords(lab, host);
+                refuseALockedAccount(host);
             } finally {
                 lab.keepLogs(Path.of("target", "host-logon-logs"));
             }
@@ -86,13 +93,7 @@ class HostLogonIT {
         assertThat(check("alice", "wrong").getAccepted()).isFalse();
 
         assertThat(check("expired", EXPIRED.password()).getAccepted()).isTrue();
-        // In place, since the file is a mount point.
-        host.machine()
-                .run(
-                        "sh",
-                        "-c",
-                        "now=$(sed -e '/^expired:/s/:::$/::1:/' -e 's/^blank:[^:]*/blank:/' /etc/shadow)"
-                                + " && echo \"$now\" >/etc/shadow");
+        editShadowFile(host, "/^expired:/s/:::$/::1:/; s/^blank:[^:]*/blank:/");
         assertThat(check("expired", EXPIRED.password()).getAccepted()).isFalse();
         assertThat(check("blank", "anything").getAccepted()).isFalse();
     }
@@ -119,7 +120,7 @@ class HostLogonIT {
         window.close();
 
         Assignment again = site.assign(ALICE);
-        window = connect(lab, again, prepare(again).getOneTimePassword());
+        window = connect(lab, again, passwordForReconnect(again));
         Waiting.until("alice is back", LIMIT, host::hasClient);
         window.close();
         Waiting.until("alice has left again", LIMIT, () -> !host.hasClient());
@@ -127,6 +128,43 @@ class HostLogonIT {
         Waiting.until("her own password passes the new rule", LIMIT, host::hasClient);
         assertThat(host.desktopOf(ALICE)).contains(desktop);
         assertThat(host.hasLogged("xrdp-sesman.log", "pam_setcred failed")).isFalse();
+    }
+
+    /** What a portal gets in place of the password that alice typed. */
+    private String passwordForReconnect(Assignment assignment) {
+        String token = SignInToken.create();
+        SignInServiceGrpc.newBlockingStub(channel)
+                .createSignIn(CreateSignInRequest.newBuilder()
+                        .setToken(token)
+                        .setSignIn(SignIn.newBuilder()
+                                .setUser("alice")
+                                .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT)
+                                .setHost(check("alice", ALICE.password()).getHost()))
+                        .build());
+        PrepareLogonRequest request = PrepareLogonRequest.newBuilder()
+                .setSession(assignment.getSession())
+                .setSignInTokenSha256(SignInToken.sha256(token))
+                .build();
+        return Waiting.forValue(
+                "the agent knows her desktop",
+                LIMIT,
+                () -> Optional.of(logons.prepareLogon(request).getOneTimePassword())
+                        .filter(once -> !once.isEmpty()));
+    }
+
+    private void refuseALockedAccount(DesktopHost host) {
+        Assignment expired = site.assign(EXPIRED);
+        Assignment locked = site.assign(ALICE);
+        editShadowFile(host, "s/^alice:/alice:!/");
+
+        assertThatThrownBy(() -> prepare(locked)).hasMessageContaining("is locked or has expired");
+        assertThatThrownBy(() -> prepare(expired)).hasMessageContaining("is locked or has expired");
+        assertThat(prepare(site.assign(BLANK)).getOneTimePassword()).isNotEmpty();
+    }
+
+    /** In place, since the file is a mount point. */
+    private static void editShadowFile(DesktopHost host, String script) {
+        host.machine().run("sh", "-c", "now=$(sed '" + script + "' /etc/shadow) && echo \"$now\" >/etc/shadow");
     }
 
     private static boolean hasRefused(DesktopHost host) {

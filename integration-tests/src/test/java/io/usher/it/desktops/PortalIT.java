@@ -2,6 +2,8 @@ package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.usher.it.SiteExtension;
 import io.usher.it.browser.BrowserScript;
 import io.usher.it.browser.PortalScript;
@@ -9,6 +11,7 @@ import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
+import io.usher.it.signin.Nginx;
 import io.usher.it.signin.TestCertificate;
 import io.usher.it.signin.TestDirectory;
 import io.usher.it.signin.TestProvider;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +55,7 @@ class PortalIT {
 
     private Stage startSite(List<LabUser> users) {
         BrowserScript.assumeTools();
-        TestCluster cluster = test.start(DesktopStory.patientCluster());
+        TestCluster cluster = test.start(DesktopStory.clusterWithLongTimeouts());
         DesktopLab lab = test.keep(DesktopLab.start(Path.of(".."), users));
         DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
         DesktopPortals portals = test.keep(new DesktopPortals(site, test.folder()));
@@ -65,9 +69,10 @@ class PortalIT {
         return new Stage(cluster, lab, site, host, portals);
     }
 
-    /** The host takes no users until the story opens it. */
+    /** The host has no FUSE either, and takes no users until the story opens it. */
     private static DesktopHost addHostWithoutHelper(Stage stage) {
         DesktopHost host = stage.lab().addHost("h2", HostFiles::removeSessionHelper);
+        host.machine().run("mount", "--bind", "/dev/null", "/usr/bin/fusermount3");
         stage.site().startAgent(host);
         stage.site().awaitHost(host);
         stage.site().open(host, false);
@@ -78,6 +83,7 @@ class PortalIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
+        Nginx.assumeInstalled();
         Stage stage = startSite(List.of(ALICE, BOB, CAROL));
         DesktopHost plain = addHostWithoutHelper(stage);
         TestProvider provider =
@@ -85,17 +91,40 @@ class PortalIT {
         String signIn = waysToSignIn(provider);
         String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
         List<RunningPortal> gateways = List.of(
-                stage.portals().start("g1", tls, signIn), stage.portals().start("g2", tls, signIn));
+                stage.portals().start("g1", tls, signIn),
+                stage.portals().start("g2", tls + "proxies: [" + Nginx.ADDRESS + "]\n", signIn));
+        Nginx proxy = test.keep(Nginx.start(
+                test.folder(), "https://127.0.0.1:" + gateways.get(1).port(), "$host:$server_port"));
 
         Map<String, Object> facts = new TreeMap<>(facts(stage, gateways));
+        facts.put("proxy", proxy.url());
         facts.put("homes", List.of(homes(stage.host()), homes(plain)));
 
         LOG.info("\n{}", PortalScript.run(test.folder(), "portal-desktop.mjs", stage.cluster(), facts));
 
+        assertThat(accessRecordOf(ALICE, stage))
+                .containsSubsequence(
+                        "KIND_SIGN_IN 127.0.0.1   host-account",
+                        "KIND_LAUNCH 127.0.0.1 resources/desktop hosts/h1 new-session",
+                        "KIND_LOGON 127.0.0.1 resources/desktop hosts/h1 password",
+                        "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket",
+                        "KIND_DISCONNECT 127.0.0.1 resources/desktop hosts/h1 ",
+                        "KIND_SESSION_END 127.0.0.1 resources/desktop hosts/h1 gone-from-host");
         assertThat(provider.signOuts()).isEqualTo(1);
         assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log("")))
                 .isEmpty();
         assertThat(filesWith(CAROL.password(), test.folder(), plain.log(""))).isEmpty();
+    }
+
+    /** Read from the brokers that have outlived the primary. */
+    private static List<String> accessRecordOf(LabUser user, Stage stage) throws IOException {
+        String lines = new CommandLine(stage.cluster().endpoints()).run("report", "events", "--user=" + user.name());
+        return new JsonMapper()
+                .readerFor(JsonNode.class).<JsonNode>readValues(lines).readAll().stream()
+                        .map(event -> Stream.of("kind", "clientAddress", "resource", "host", "detail")
+                                .map(field -> event.path(field).asText())
+                                .collect(Collectors.joining(" ")))
+                        .toList();
     }
 
     /** A measurement, which fails only if a desktop does: {@code -Dusher.desktops=1,10,50}. */
@@ -122,6 +151,29 @@ class PortalIT {
         Files.writeString(table, PortalScript.run(test.folder(), "portal-figures.mjs", stage.cluster(), facts));
 
         assertThat(table).content().contains("RDP port");
+    }
+
+    /** For {@code scripts/bench --tab}. The property names another installation, or is empty. */
+    @Test
+    @Tag("benchmark")
+    @EnabledIfSystemProperty(named = "usher.beside", matches = ".*")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void speedOfOneTab() throws Exception {
+        Stage stage = startSite(List.of(ALICE));
+        TestCertificate tls = TestCertificate.of("127.0.0.1", test.folder());
+        List<RunningPortal> gateways = new ArrayList<>(List.of(stage.portals().start("g1", tls.yaml(), "")));
+        String beside = System.getProperty("usher.beside");
+        if (!beside.isEmpty()) {
+            DesktopSite other = new DesktopSite(Path.of(beside), stage.cluster().endpoints());
+            gateways.add(test.keep(new DesktopPortals(other, test.folder())).start("beside", tls.yaml(), ""));
+        }
+        Map<String, Object> facts = new TreeMap<>(facts(stage, gateways));
+        facts.put("certificate", tls.folder().resolve("server.crt").toString());
+
+        Path table = Path.of("target", "tab-speed.txt");
+        Files.writeString(table, PortalScript.run(test.folder(), "portal-speed.mjs", stage.cluster(), facts));
+
+        assertThat(table).content().contains("40 ms, frames a second");
     }
 
     private String waysToSignIn(TestProvider provider) throws Exception {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.gateway.AcceptedClients;
-import io.usher.node.gateway.Direction;
-import io.usher.node.gateway.ListenerSettings;
-import io.usher.node.gateway.RdpListener;
-import io.usher.node.gateway.Router;
+import io.usher.node.rdp.AcceptedClients;
+import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.ListenerSettings;
+import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,7 +102,7 @@ class RefusedClientIT {
 
     private void assertStaysWithTls(String reason, Router guide) throws IOException {
         InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RdpListener door = RdpListener.open(listen, AcceptedClients.USUAL, BRIEF, 8, guide)) {
+        try (RdpListener door = RdpListener.open(listen, AcceptedClients.DEFAULT, BRIEF, 8, guide)) {
             List<String> command = List.of(
                     "env",
                     "DISPLAY=" + display,

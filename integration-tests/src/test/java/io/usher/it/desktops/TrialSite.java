@@ -62,7 +62,7 @@ final class TrialSite implements AutoCloseable {
     TrialSite(TestCluster cluster, DesktopLab lab) {
         this.lab = lab;
         this.endpoints = cluster.endpoints();
-        this.usher = new CommandLine(Installation.ofThisBuild().home(), cluster.endpoints());
+        this.usher = new CommandLine(cluster.endpoints());
         this.client = cluster.client();
     }
 

@@ -11,19 +11,21 @@ import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
-import io.usher.node.directory.Directory;
-import io.usher.node.directory.DirectoryException;
-import io.usher.node.directory.DirectorySettings;
-import io.usher.node.directory.DirectorySettings.DirectBind;
-import io.usher.node.directory.Person;
+import io.usher.node.gateway.directory.Directory;
+import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
+import io.usher.node.gateway.directory.Person;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,22 @@ class DirectoryTest {
     }
 
     @Test
+    void aServerThatIsUnwillingToBindADisabledAccountHasRefusedIt() throws Exception {
+        InMemoryOperationInterceptor unwilling = new InMemoryOperationInterceptor() {
+            @Override
+            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) throws LDAPException {
+                if (bind.getRequest().getBindDN().startsWith("uid=")) {
+                    throw new LDAPException(ResultCode.UNWILLING_TO_PERFORM, "Account inactivated.");
+                }
+            }
+        };
+        server.close();
+        server = new TestDirectory(HOST, TestCertificate.of(HOST, folder), unwilling).user("vera", "right");
+
+        assertThat(check("vera", "right")).isEmpty();
+    }
+
+    @Test
     void refusesWrongPasswordsAndTakesANameForNoFilter() throws Exception {
         assertThat(check("vera", "")).isEmpty();
         assertThat(check("vera", "\0")).isEmpty();
@@ -86,6 +104,38 @@ class DirectoryTest {
         assertThat(check("vera", "wrong")).isEmpty();
         for (String typed : List.of("otto", "*", "v*", "vera)(uid=*")) {
             assertThat(check(typed, "right")).as(typed).isEmpty();
+        }
+    }
+
+    @Test
+    void looksAPersonUpAgainWithoutThePasswordAndFindsAClosedAccount() throws Exception {
+        List<String> open = List.of(
+                "userAccountControl: 512",
+                "accountExpires: 9223372036854775807",
+                "accountExpires: 0",
+                "pwdAccountLockedTime: 20260101000000Z");
+        List<String> closed = List.of(
+                "userAccountControl: 514",
+                "accountExpires: 132000000000000000",
+                "nsAccountLock: TRUE",
+                "pwdAccountLockedTime: 000001010000Z");
+        try (Directory directory = new Directory(server.settings(server.address("ldaps")))) {
+            for (String mark : Stream.concat(open.stream(), closed.stream()).toList()) {
+                String name = mark.replace(": ", "-");
+                server.add(TestDirectory.person(name), "uid: " + name, mark);
+                assertThat(directory.checkAgain(name, "").isPresent()).as(mark).isEqualTo(open.contains(mark));
+            }
+            assertThat(directory.checkAgain("deleted", "right")).isEmpty();
+        }
+        assertThat(binds).containsOnly(TestDirectory.SEARCH_ACCOUNT);
+    }
+
+    @Test
+    void withoutASearchAccountTriesThePasswordAgain() throws Exception {
+        DirectorySettings.Access own = new DirectorySettings.DirectBind("uid={user}," + BASE);
+        try (Directory directory = new Directory(server.settings(own, server.address("ldaps")))) {
+            assertThat(directory.checkAgain("vera", "right")).map(Person::name).contains("Vera");
+            assertThat(directory.checkAgain("vera", "the old one")).isEmpty();
         }
     }
 
@@ -112,13 +162,13 @@ class DirectoryTest {
         }
         assertThat(check("vera", "right").orElseThrow().groups()).hasSize(128);
         server.group("one more", "Vera");
-        assertThatThrownBy(() -> check("vera", "right")).hasMessageContaining("more groups than brokers take");
+        assertThatThrownBy(() -> check("vera", "right")).hasMessageContaining("more groups than brokers accept");
 
         server.user("otto", "right");
         for (int i = 0; i < 1025; i++) {
             server.group("g" + i, "otto");
         }
-        assertThatThrownBy(() -> check("otto", "right")).hasMessageContaining("more groups than brokers take");
+        assertThatThrownBy(() -> check("otto", "right")).hasMessageContaining("more groups than brokers accept");
     }
 
     @Test
@@ -171,7 +221,7 @@ class DirectoryTest {
 
         Files.writeString(server.passwordFile(), "outdated");
         assertThatThrownBy(() -> check("vera", "right"))
-                .hasMessageContaining("refuses the search account cn=usher")
+                .hasMessageContaining("rejected the search account cn=usher")
                 .hasMessageNotContaining("outdated");
     }
 

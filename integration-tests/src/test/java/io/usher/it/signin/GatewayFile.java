@@ -1,8 +1,8 @@
 package io.usher.it.signin;
 
-import io.usher.node.config.GatewayConfiguration;
-import io.usher.node.config.PortalConfig;
 import io.usher.node.config.option.Sources;
+import io.usher.node.gateway.config.GatewayConfiguration;
+import io.usher.node.gateway.config.PortalConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.OidcClient.SignedIn;
 import io.usher.node.oidc.OidcClient.Start;
+import io.usher.node.oidc.Refreshed;
 import io.usher.node.oidc.TokenException;
 import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
@@ -122,8 +123,8 @@ class OidcClientTest {
         Map<String, String> swapped = logIn(other);
         swapped.put("code", logIn(start).get("code"));
 
-        assertThatThrownBy(() -> gateway.finish(BACK, "", answer)).hasMessageContaining("has not begun");
-        assertThatThrownBy(() -> gateway.finish(BACK, other.pending(), answer)).hasMessageContaining("another sign-in");
+        assertThatThrownBy(() -> gateway.finish(BACK, "", answer)).hasMessageContaining("no sign-in in progress");
+        assertThatThrownBy(() -> gateway.finish(BACK, other.pending(), answer)).hasMessageContaining("state parameter");
         assertThatThrownBy(() -> gateway.finish(BACK, other.pending(), swapped)).hasMessageContaining("invalid_grant");
         assertThat(gateway.finish(BACK, start.pending(), answer).name()).isEqualTo("vera");
         assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer)).hasMessageContaining("invalid_grant");
@@ -137,10 +138,10 @@ class OidcClientTest {
         assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer))
                 .hasMessageEndingWith("access_denied: not assigned");
         answer.put("iss", "https://other.example");
-        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer)).hasMessageContaining("another issuer");
+        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer)).hasMessageContaining("not come from");
 
         Files.writeString(provider.secretFile(), "outdated");
-        assertThatThrownBy(this::signIn).hasMessage("the provider refuses the code or this client: invalid_client");
+        assertThatThrownBy(this::signIn).hasMessage("the provider rejected the code or this client: invalid_client");
     }
 
     @Test
@@ -148,13 +149,37 @@ class OidcClientTest {
         assertRefused("another sign-in", token -> token.claim("nonce", "other"));
         assertRefused("another sign-in", token -> token.claim("nonce", null));
         assertRefused("aud", token -> token.audience("other"));
-        assertRefused("another client", token -> token.audience(List.of(TestProvider.CLIENT, "other")));
-        assertRefused("another client", token -> token.claim("azp", "other"));
+        assertRefused("a client other than", token -> token.audience(List.of(TestProvider.CLIENT, "other")));
+        assertRefused("a client other than", token -> token.claim("azp", "other"));
         assertRefused("iss", token -> token.issuer("https://other.example"));
         assertRefused(
                 "Expired", token -> token.expirationTime(Date.from(Instant.now().minusSeconds(120))));
         assertRefused("sub", token -> token.subject(null));
-        assertRefused("names no user", token -> token.claim("preferred_username", "vera\nroot"));
+        assertRefused("has no user name", token -> token.claim("preferred_username", "vera\nroot"));
+    }
+
+    @Test
+    void aRefreshBringsThePresentGroupsUntilThePersonIsGone() throws Exception {
+        String first = signIn().refreshToken();
+        provider.user("vera", "right", "staff");
+
+        Refreshed fresh = anotherGateway().refresh(first).orElseThrow();
+
+        assertThat(fresh.name()).contains("vera");
+        assertThat(fresh.groups()).containsExactly("staff");
+        String next = gateway.refresh(fresh.refreshToken()).orElseThrow().refreshToken();
+        provider.remove("vera");
+        assertThat(gateway.refresh(next)).isEmpty();
+    }
+
+    @Test
+    void aWrongClientSecretSaysNothingAboutThePerson() throws Exception {
+        String token = signIn().refreshToken();
+        Files.writeString(provider.secretFile(), "outdated");
+
+        assertThatThrownBy(() -> gateway.refresh(token))
+                .isInstanceOf(TokenException.class)
+                .hasMessageNotContaining(token);
     }
 
     @Test
@@ -173,7 +198,36 @@ class OidcClientTest {
                 .extracting(SignedIn::name, SignedIn::groups)
                 .containsExactly("vera", List.of("sales", "staff"));
 
-        assertRefused("another person", token -> token.claim("groups", null).subject("id-of-otto"));
+        assertRefused("UserInfo subject", token -> token.claim("groups", null).subject("id-of-otto"));
+    }
+
+    @Test
+    void namesTheOptionForAProviderThatRefusesUserInfo() throws Exception {
+        provider.refuseUserInfo();
+        assertRefused("set sign-in.oidc.userinfo to false", token -> token.claim("groups", null));
+
+        String yaml = provider.yaml() + "    userinfo: false\n";
+        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        assertThat(signIn().groups()).isEmpty();
+    }
+
+    @Test
+    void namesTheAlgorithmOfAProviderThatSignsWithTheClientSecret() {
+        provider.signWithSecret();
+        assertRefused("signed with HS256", token -> token);
+    }
+
+    @Test
+    void refusesAnEmailAddressThatIsNotVerified() throws Exception {
+        String yaml = provider.yaml() + "    user-claim: email\n    domains: [corp.example]\n";
+        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        String email = "vera@corp.example";
+
+        for (Object no : List.of(false, "false")) {
+            assertRefused("email_verified", token -> token.claim("email", email).claim("email_verified", no));
+        }
+        provider.changeIdTokens(token -> token.claim("email", email).claim("email_verified", "true"));
+        assertThat(signIn().name()).isEqualTo(email);
     }
 
     @Test

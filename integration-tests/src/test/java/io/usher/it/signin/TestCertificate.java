@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,13 +26,28 @@ import javax.net.ssl.SSLContext;
 public record TestCertificate(Path folder, SSLContext context) {
 
     public static TestCertificate of(String host, Path parent) throws IOException, GeneralSecurityException {
+        return of(host, parent, Authority.newKeys());
+    }
+
+    /** For servers with GnuTLS, which cannot read the JDK's encoding of elliptic curve keys. */
+    static TestCertificate withRsa(String host, Path parent) throws IOException, GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        return of(host, parent, generator.generateKeyPair());
+    }
+
+    private static TestCertificate of(String host, Path parent, KeyPair keys)
+            throws IOException, GeneralSecurityException {
         Path folder = Files.createTempDirectory(parent, "server");
         Duration day = Duration.ofDays(1);
         Authority authority = Authority.create("Authority of " + host, Instant.now(), day);
         PemFiles.writeCertificate(
                 folder.resolve("ca.crt"), authority.credentials().certificate());
         Holder server = new Holder("server", List.of(), List.of(host));
-        PemFiles.write(folder, "server", authority.issue(server, Purpose.SERVER, Instant.now(), day));
+        PemFiles.writeKey(folder.resolve("server.key"), keys.getPrivate());
+        PemFiles.writeCertificate(
+                folder.resolve("server.crt"),
+                authority.certify(keys.getPublic(), server, Purpose.SERVER, Instant.now(), day));
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
                 new KeyManager[] {ReloadedTls.key(folder.resolve("server.crt"), folder.resolve("server.key"))},

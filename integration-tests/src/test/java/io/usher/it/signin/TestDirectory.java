@@ -8,7 +8,7 @@ import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.OperationType;
 import com.unboundid.ldap.sdk.RDN;
-import io.usher.node.directory.DirectorySettings;
+import io.usher.node.gateway.directory.DirectorySettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -7,6 +7,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -64,10 +65,13 @@ public final class TestProvider implements AutoCloseable {
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
     private final Map<String, Grant> codes = new ConcurrentHashMap<>();
     private final Map<String, Account> accessTokens = new ConcurrentHashMap<>();
+    private final Map<String, String> refreshTokens = new ConcurrentHashMap<>();
     private final AtomicInteger signOuts = new AtomicInteger();
     private volatile ECKey signing = newKey();
     private volatile ECKey published = signing;
     private volatile UnaryOperator<JWTClaimsSet.Builder> idTokens = UnaryOperator.identity();
+    private volatile boolean refusesUserInfo;
+    private volatile boolean signsWithSecret;
 
     private record Account(String name, String password, List<String> groups) {
         JWTClaimsSet.Builder claims() {
@@ -119,6 +123,11 @@ public final class TestProvider implements AutoCloseable {
         return this;
     }
 
+    /** Removes a person, whose refresh tokens then fail. */
+    void remove(String name) {
+        accounts.remove(name);
+    }
+
     public URI issuer() {
         return issuer;
     }
@@ -147,8 +156,17 @@ public final class TestProvider implements AutoCloseable {
         return certificate.folder().resolve("oidc.secret");
     }
 
-    void changeIdTokens(UnaryOperator<JWTClaimsSet.Builder> change) {
+    public void changeIdTokens(UnaryOperator<JWTClaimsSet.Builder> change) {
         idTokens = change;
+    }
+
+    /** As AD FS does for the access tokens of most clients. */
+    void refuseUserInfo() {
+        refusesUserInfo = true;
+    }
+
+    void signWithSecret() {
+        signsWithSecret = true;
     }
 
     void signWithNewKey(boolean isPublished) {
@@ -199,6 +217,15 @@ public final class TestProvider implements AutoCloseable {
             json(exchange, 401, Map.of("error", "invalid_client"));
             return;
         }
+        // As Okta does.
+        if (form.containsKey("client_id")) {
+            json(exchange, 400, Map.of("error", "invalid_request"));
+            return;
+        }
+        if ("refresh_token".equals(form.get("grant_type"))) {
+            refresh(exchange, form.getOrDefault("refresh_token", ""));
+            return;
+        }
         Grant grant = codes.remove(form.getOrDefault("code", ""));
         byte[] proof = Hashing.sha256()
                 .hashString(form.getOrDefault("code_verifier", ""), UTF_8)
@@ -209,9 +236,37 @@ public final class TestProvider implements AutoCloseable {
             json(exchange, 400, Map.of("error", "invalid_grant"));
             return;
         }
+        issue(exchange, grant);
+    }
+
+    /** A refresh token works once. */
+    private void refresh(HttpExchange exchange, String token) throws IOException {
+        Optional<Account> account =
+                Optional.ofNullable(refreshTokens.remove(token)).map(accounts::get);
+        if (account.isEmpty()) {
+            json(exchange, 400, Map.of("error", "invalid_grant"));
+        } else {
+            issue(exchange, new Grant(account.get(), Map.of()));
+        }
+    }
+
+    private void issue(HttpExchange exchange, Grant grant) throws IOException {
+        String refresh = UUID.randomUUID().toString();
+        refreshTokens.put(refresh, grant.account().name());
         String access = UUID.randomUUID().toString();
         accessTokens.put("Bearer " + access, grant.account());
-        json(exchange, 200, Map.of("token_type", "Bearer", "access_token", access, "id_token", idToken(grant)));
+        json(
+                exchange,
+                200,
+                Map.of(
+                        "token_type",
+                        "Bearer",
+                        "access_token",
+                        access,
+                        "refresh_token",
+                        refresh,
+                        "id_token",
+                        idToken(grant)));
     }
 
     private String idToken(Grant grant) throws IOException {
@@ -223,9 +278,10 @@ public final class TestProvider implements AutoCloseable {
                 .expirationTime(Date.from(Instant.now().plusSeconds(300)))
                 .claim("nonce", grant.request().get("nonce"));
         SignedJWT token = new SignedJWT(
-                new JWSHeader(JWSAlgorithm.ES256), idTokens.apply(claims).build());
+                new JWSHeader(signsWithSecret ? JWSAlgorithm.HS256 : JWSAlgorithm.ES256),
+                idTokens.apply(claims).build());
         try {
-            token.sign(new ECDSASigner(signing));
+            token.sign(signsWithSecret ? new MACSigner(SECRET.repeat(2)) : new ECDSASigner(signing));
         } catch (JOSEException e) {
             throw new IOException(e);
         }
@@ -234,7 +290,7 @@ public final class TestProvider implements AutoCloseable {
 
     private void userInfo(HttpExchange exchange) throws IOException {
         Account account = accessTokens.get(authorization(exchange));
-        if (account == null) {
+        if (account == null || refusesUserInfo) {
             json(exchange, 401, Map.of("error", "invalid_token"));
         } else {
             json(exchange, 200, account.claims().build().toJSONObject());

@@ -21,6 +21,8 @@ import javax.tools.ToolProvider;
 
 /** The functions of Java files, as the compiler's own parser sees them. */
 final class Functions {
+    private static final String CONSTRUCTOR = "<init>";
+
     private Functions() {}
 
     /**
@@ -31,6 +33,10 @@ final class Functions {
      * @param lines from its first line to its last, both counted, without its comment
      */
     record Function(Path file, long line, String name, int parameters, long lines) {
+        boolean isConstructor() {
+            return name.equals(CONSTRUCTOR);
+        }
+
         @Override
         public String toString() {
             return file + ":" + line + " " + name + " has " + lines + " lines and " + parameters + " parameters";
@@ -83,7 +89,7 @@ final class Functions {
 
         private boolean isConstructorOfRecord(MethodTree method) {
             Tree owner = getCurrentPath().getParentPath().getLeaf();
-            return method.getName().contentEquals("<init>")
+            return method.getName().contentEquals(CONSTRUCTOR)
                     && owner instanceof ClassTree type
                     && type.getKind() == Tree.Kind.RECORD;
         }

@@ -74,6 +74,15 @@ record SourceTree(Path root, List<Path> files) {
         }
     }
 
+    /** The Maven module of a file: the nearest folder above it that has a pom. */
+    Path moduleOf(Path file) {
+        Path folder = file.getParent();
+        while (folder != null && !Files.exists(root.resolve(folder).resolve("pom.xml"))) {
+            folder = folder.getParent();
+        }
+        return folder == null ? Path.of("") : folder;
+    }
+
     static boolean isTest(Path file) {
         return file.toString().contains("/src/test/");
     }

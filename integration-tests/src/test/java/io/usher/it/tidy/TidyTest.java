@@ -28,12 +28,12 @@ class TidyTest {
     /** A test may tell a longer story than a function. */
     private static final int LONGEST_TEST = 60;
 
-    private static final int MOST_PARAMETERS = 5;
+    private static final int MAX_PARAMETERS = 5;
 
     /** Work that is left for later has an issue, as in {@code TODO(#12)}. */
     private static final Pattern NAMELESS_REMINDER = Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?!\\(#\\d+\\))");
 
-    private static final int MOST_CLASSES = 40;
+    private static final int MAX_CLASSES = 40;
     /** Java wants all kinds of a sealed interface in one package: here the commands of the log. */
     private static final Path SEALED_IN_ONE_PACKAGE = Path.of("io/usher/core/command");
 
@@ -41,10 +41,12 @@ class TidyTest {
     private static final Pattern ONE_STRING = Pattern.compile("\\s*\\+?\\s*\".*\"[,;)]*");
 
     private static SourceTree tree = new SourceTree(Path.of(""), List.of());
+    private static List<Functions.Function> functions = List.of();
 
     @BeforeAll
     static void readTheTree() throws IOException {
         tree = SourceTree.below(Path.of(System.getProperty("usher.source")).toRealPath());
+        functions = Functions.of(tree);
 
         assertThat(tree.files()).as("files below %s", tree.root()).contains(Path.of("pom.xml"));
     }
@@ -58,19 +60,20 @@ class TidyTest {
     }
 
     @Test
-    void functionsAreShort() throws IOException {
-        assertThat(Functions.of(tree))
+    void functionsAreShort() {
+        assertThat(functions)
                 .filteredOn(function ->
                         function.lines() > (SourceTree.isTest(function.file()) ? LONGEST_TEST : LONGEST_FUNCTION))
                 .as("functions over %d lines, or %d in tests: name the steps", LONGEST_FUNCTION, LONGEST_TEST)
                 .isEmpty();
     }
 
+    /** Constructors are exempt: a limit there only hides a class's dependencies in a parameter object. */
     @Test
-    void functionsTakeFewParameters() throws IOException {
-        assertThat(Functions.of(tree))
-                .filteredOn(function -> function.parameters() > MOST_PARAMETERS)
-                .as("functions with more than %d parameters: some of them belong together", MOST_PARAMETERS)
+    void functionsTakeFewParameters() {
+        assertThat(functions)
+                .filteredOn(function -> !function.isConstructor() && function.parameters() > MAX_PARAMETERS)
+                .as("functions with more than %d parameters: some of them belong together", MAX_PARAMETERS)
                 .isEmpty();
     }
 
@@ -138,20 +141,20 @@ class TidyTest {
         Map<Path, Long> sizes = mainClasses().collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
 
         sizes.keySet().removeIf(folder -> folder.endsWith(SEALED_IN_ONE_PACKAGE));
-        sizes.values().removeIf(classes -> classes <= MOST_CLASSES);
+        sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
         assertThat(sizes)
-                .as("packages of more than %d classes: divide them by noun", MOST_CLASSES)
+                .as("packages of more than %d classes: divide them by noun", MAX_CLASSES)
                 .isEmpty();
     }
 
     @Test
-    void everyClassHasANameOfItsOwn() {
+    void classNamesAreUniqueWithinAModule() {
         Map<String, List<Path>> named =
-                mainClasses().collect(Collectors.groupingBy(file -> String.valueOf(file.getFileName())));
+                mainClasses().collect(Collectors.groupingBy(file -> tree.moduleOf(file) + ": " + file.getFileName()));
 
         named.values().removeIf(files -> files.size() == 1);
         assertThat(named)
-                .as("classes of one name: a reader cannot tell them apart")
+                .as("classes of one name in one module: a reader cannot tell them apart")
                 .isEmpty();
     }
 

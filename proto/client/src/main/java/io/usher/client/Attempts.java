@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call with all its attempts. Only "unavailable", and a server that did not answer within its share of the time,
- * lead to another attempt. Repeating a mutation is safe by design: it goes out under the same request id each time, and
- * the site remembers the first answer to an id on every broker, through crashes and snapshots.
+ * One call with all its attempts. The {@link RetryPolicy} says which failures lead to another attempt. Repeating a
+ * mutation is safe by design: it goes out under the same request id each time, and the site remembers the first answer
+ * to an id on every broker, through crashes and snapshots.
  */
 final class Attempts<Q extends Message, A extends Message> {
     private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
-    /** An attempt that its deadline cuts short would only make the outcome unknown that is known now. */
-    private static final Duration LEAST_ATTEMPT = Duration.ofMillis(250);
 
     private final BrokerRotation brokers;
     private final MethodDescriptor<Q, A> method;
@@ -35,6 +34,9 @@ final class Attempts<Q extends Message, A extends Message> {
     private final Optional<String> requestId;
     private final List<String> servers;
     private final Map<String, Failure> failures = new LinkedHashMap<>();
+    private final Map<String, StatusRuntimeException> causes = new HashMap<>();
+    private boolean isFirstRound = true;
+    private boolean blocks;
     private boolean open;
     private long end;
 
@@ -60,6 +62,7 @@ final class Attempts<Q extends Message, A extends Message> {
     }
 
     A run(Duration timeout) {
+        blocks = true;
         end = System.nanoTime() + timeout.toNanos();
         while (true) {
             for (int i = 0; i < servers.size(); i++) {
@@ -71,7 +74,7 @@ final class Attempts<Q extends Message, A extends Message> {
                     requireAnother(i, e, probe);
                 }
             }
-            pause(brokers.pause());
+            pause(brokers.policy().pause());
         }
     }
 
@@ -89,7 +92,7 @@ final class Attempts<Q extends Message, A extends Message> {
             var unused = sender.send(open(servers.get(i)), request, share(i), probe)
                     .whenComplete((answer, cause) -> {
                         if (cause == null) {
-                            brokers.answered(servers.get(i));
+                            served(servers.get(i));
                             outcome.complete(answer);
                         } else if (cause instanceof StatusRuntimeException status) {
                             attemptAfter(i, status, probe, sender, outcome);
@@ -117,11 +120,11 @@ final class Attempts<Q extends Message, A extends Message> {
         if (i < servers.size() - 1) {
             attempt(i + 1, sender, outcome);
         } else {
-            var unused = ClientTimer.after(brokers.pause().toNanos(), () -> attempt(0, sender, outcome));
+            var unused = ClientTimer.after(brokers.policy().pause().toNanos(), () -> attempt(0, sender, outcome));
         }
     }
 
-    /** A server that does not answer leaves the others their share of the time. */
+    /** Limits each attempt, so that a server that hangs leaves time for the others. */
     private long share(int i) {
         return remainingNanos() / (servers.size() - i);
     }
@@ -129,19 +132,18 @@ final class Attempts<Q extends Message, A extends Message> {
     /** Notes a failed attempt, and throws unless another one is to follow. */
     private void requireAnother(int i, StatusRuntimeException failure, DepartureProbe probe) {
         note(Failure.of(servers.get(i), failure, probe.departed()), failure);
-        if (i == servers.size() - 1 && isPointless()) {
-            throw failed(mostTelling(), failure);
+        if (i < servers.size() - 1) {
+            return;
+        }
+        isFirstRound = false;
+        boolean anyReachable = open || !failures.values().stream().allMatch(Failure::isUnreachable);
+        if (!brokers.policy().allowsAnotherRound(remainingNanos(), anyReachable)) {
+            Failure decisive = mostInformative();
+            throw failed(decisive, causes.getOrDefault(decisive.server(), failure), true);
         }
     }
 
-    /** Whether another round is useless: no server can be reached, or the time is over. */
-    private boolean isPointless() {
-        boolean noneReachable = !open && failures.values().stream().allMatch(Failure::isUnreachable);
-        return noneReachable
-                || remainingNanos() <= brokers.pause().plus(LEAST_ATTEMPT).toNanos();
-    }
-
-    /** What this program needs for itself, seconds for TLS on a busy machine, is taken from no broker's time. */
+    /** Local setup, which can take seconds for TLS on a busy machine, does not count against any broker's time. */
     private Channel open(String server) {
         long started = System.nanoTime();
         Channel channel = brokers.channel(server);
@@ -156,30 +158,42 @@ final class Attempts<Q extends Message, A extends Message> {
         long started = System.nanoTime();
         A answer = ClientCalls.blockingUnaryCall(channel, method, options, request);
         LOG.info("{} answered {} in {} ms", server, method.getBareMethodName(), millisSince(started));
-        brokers.answered(server);
+        served(server);
         return answer;
+    }
+
+    private void served(String server) {
+        brokers.answered(server);
+        brokers.discoverFrom(server);
     }
 
     private void note(Failure failure, StatusRuntimeException exception) {
         failures.put(failure.server(), failure);
-        LOG.info(
-                "{} did not serve {}: {} {}{}",
-                failure.server(),
-                method.getBareMethodName(),
-                failure.code(),
-                failure.reason().map(reason -> reason + " ").orElse(""),
-                failure.message());
+        causes.put(failure.server(), exception);
+        log(failure);
         open = requestId.isPresent() && (failure.isOutcomeUnknown() || (open && !failure.isDecided()));
         if (failure.isDecided()) {
             brokers.answered(failure.server());
         }
-        if (!failure.isTransient() || brokers.isClosed()) {
-            throw failed(failure, exception);
+        boolean isTransient = brokers.policy().retries(failure, isFirstRound);
+        if (!isTransient || brokers.isClosed()) {
+            throw failed(failure, exception, isTransient);
+        }
+    }
+
+    /** Asynchronous calls are frequent, and would flood a server's log at INFO. */
+    private void log(Failure failure) {
+        String line = failure.server() + " did not serve " + method.getBareMethodName() + ": " + failure.code() + " "
+                + failure.reason().map(reason -> reason + " ").orElse("") + failure.message();
+        if (blocks) {
+            LOG.info("{}", line);
+        } else {
+            LOG.debug("{}", line);
         }
     }
 
     /** The answer of a broker says more than a failed connection. */
-    private Failure mostTelling() {
+    private Failure mostInformative() {
         Failure found = failures.values().iterator().next();
         for (Failure failure : failures.values()) {
             if (failure.reason().isPresent() || (found.isUnreachable() && !failure.isUnreachable())) {
@@ -189,14 +203,14 @@ final class Attempts<Q extends Message, A extends Message> {
         return found;
     }
 
-    private CallFailedException failed(Failure decisive, Throwable cause) {
+    private CallFailedException failed(Failure decisive, Throwable cause, boolean isTransient) {
         CallFailedException.Details details = new CallFailedException.Details(
                 String.valueOf(method.getBareMethodName()),
                 RequestFields.subject(request),
                 List.copyOf(failures.values()),
                 decisive,
                 open ? requestId : Optional.empty());
-        return new CallFailedException(details, cause);
+        return new CallFailedException(details, cause, isTransient);
     }
 
     private long remainingNanos() {
@@ -212,7 +226,7 @@ final class Attempts<Q extends Message, A extends Message> {
             TimeUnit.NANOSECONDS.sleep(pause.toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failed(mostTelling(), e);
+            throw failed(mostInformative(), e, true);
         }
     }
 }

@@ -8,6 +8,7 @@ public final class CallFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Details details;
+    private final boolean isTransient;
 
     /**
      * What is known about the failure.
@@ -25,12 +26,18 @@ public final class CallFailedException extends RuntimeException {
         }
     }
 
-    CallFailedException(Details details, Throwable cause) {
+    CallFailedException(Details details, Throwable cause, boolean isTransient) {
         super(
                 details.method() + ": " + details.decisive().code() + " "
                         + details.decisive().message(),
                 cause);
         this.details = details;
+        this.isTransient = isTransient;
+    }
+
+    /** Whether the client gave up because no broker served the call, as opposed to a failure that it never retries. */
+    public boolean isTransient() {
+        return isTransient;
     }
 
     /** The reason of a refusal, such as {@code NO_SEAT}; empty when no broker gave one. */

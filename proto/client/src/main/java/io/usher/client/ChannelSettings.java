@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** What a channel to a broker needs, for programs that {@linkplain ClientBuilder#channels make their own}. */
 public final class ChannelSettings {
-    /** A page of a thousand sessions with the longest texts stays far below. */
+    /** Well above a page of 1,000 sessions with the longest texts. */
     public static final int MAXIMUM_ANSWER_BYTES = 16 << 20;
 
     /** Detects that a watched broker is gone or hangs; brokers permit one each 20 seconds. */

@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The settings of a client. Brokers beyond loopback need TLS. */
+/** The settings of a client. Brokers on non-loopback addresses need TLS. */
 public final class ClientBuilder {
     private static final String HOST_AND_PORT = "([\\w.-]+|\\[[\\w:.%]+]):\\d{1,5}";
     private static final String LOOPBACK = "(([\\w-]+\\.)*localhost|127(\\.\\d{1,3}){3}|\\[::1]):\\d+";
@@ -25,8 +26,11 @@ public final class ClientBuilder {
     private Optional<ChannelCredentials> credentials = Optional.empty();
     private Optional<Function<String, ManagedChannel>> channels = Optional.empty();
     private Duration timeout = Duration.ofSeconds(10);
-    /** A round through all brokers costs them little; half a second is about the shortest election. */
+    /** Trying all brokers is cheap, and the shortest election takes about half a second. */
     private Duration pause = Duration.ofMillis(100);
+
+    private boolean untilTimeout;
+    private Optional<Predicate<String>> discoverable = Optional.empty();
 
     ClientBuilder(List<String> brokers) {
         if (brokers.isEmpty()) {
@@ -35,7 +39,7 @@ public final class ClientBuilder {
         this.brokers = brokers.stream().distinct().toList();
     }
 
-    /** Uses TLS and trusts the authorities in this PEM file. For callers with a {@link #token}. */
+    /** Uses TLS and trusts the CAs in this PEM file. For callers with a {@link #token}. */
     public ClientBuilder tls(Path authorities) throws IOException {
         return credentials(trusting(authorities).build());
     }
@@ -81,7 +85,31 @@ public final class ClientBuilder {
     }
 
     /**
-     * Opens the channel to each broker with this function, which then sees to TLS, token and site: see
+     * Uses the whole timeout of a call, as suits a server whose users wait. Calls are then also retried while no broker
+     * can be reached, after {@code OVERLOADED}, and once on each broker after {@code UNAUTHENTICATED}, in case the
+     * credentials have just been renewed. By default these fail at once. Watches are not affected.
+     */
+    public ClientBuilder retryUntilTimeout() {
+        this.untilTimeout = true;
+        return this;
+    }
+
+    /**
+     * Also uses the brokers that the site lists, after the given ones. The client asks for them in the background when
+     * a broker has served it, at most once a minute.
+     */
+    public ClientBuilder discoverBrokers() {
+        return discoverBrokers(any -> true);
+    }
+
+    /** The same, but uses only the listed addresses that meet a condition. */
+    public ClientBuilder discoverBrokers(Predicate<String> usable) {
+        this.discoverable = Optional.of(usable);
+        return this;
+    }
+
+    /**
+     * Opens the channel to each broker with this function, which is then responsible for TLS, token and site: see
      * {@link ChannelSettings}. The client shuts the channels down.
      */
     public ClientBuilder channels(Function<String, ManagedChannel> channels) {
@@ -97,12 +125,23 @@ public final class ClientBuilder {
     public SiteClient build() {
         if (channels.isPresent() && (credentials.isPresent() || !headers.isEmpty())) {
             throw new IllegalArgumentException(
-                    "TLS, token and site do not apply to the program's own channels; set them on those channels");
+                    "TLS, token and site do not apply to custom channels; set them on those channels");
         }
-        return new SiteClient(new BrokerRotation(brokers, channels.orElseGet(this::usualChannels), timeout, pause));
+        return new SiteClient(new BrokerRotation(
+                new BrokerList(brokers, List.of(), usableAddresses()),
+                discoverable.isPresent(),
+                channels.orElseGet(this::defaultChannels),
+                new RetryPolicy(timeout, pause, untilTimeout)));
     }
 
-    private Function<String, ManagedChannel> usualChannels() {
+    /** Discovered addresses follow the same rules as given ones: no token leaves the machine without TLS. */
+    private Predicate<String> usableAddresses() {
+        Predicate<String> usable = discoverable.orElse(any -> false);
+        String allowed = credentials.isPresent() ? HOST_AND_PORT : LOOPBACK;
+        return channels.isPresent() ? usable : usable.and(broker -> broker.matches(allowed));
+    }
+
+    private Function<String, ManagedChannel> defaultChannels() {
         for (String broker : brokers) {
             if (!broker.matches(HOST_AND_PORT)) {
                 throw new IllegalArgumentException(
@@ -110,7 +149,7 @@ public final class ClientBuilder {
             }
             if (credentials.isEmpty() && !broker.matches(LOOPBACK)) {
                 throw new IllegalArgumentException(
-                        broker + " is beyond loopback, where brokers use TLS only; call tls(...) before build()");
+                        broker + " is not a loopback address and requires TLS; call tls(...) before build()");
             }
         }
         ChannelCredentials chosen = credentials.orElseGet(InsecureChannelCredentials::create);

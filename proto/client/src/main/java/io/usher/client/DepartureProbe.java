@@ -5,7 +5,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
 /**
- * Notices whether a request may have left for a server. One that did not was certainly not carried out. For one call;
+ * Detects whether a request may have been sent. One that was never sent was certainly not executed. For one call;
  * thread-safe.
  */
 final class DepartureProbe extends ClientStreamTracer.Factory {

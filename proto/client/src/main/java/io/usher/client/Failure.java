@@ -19,11 +19,11 @@ import java.util.TreeMap;
  *
  * @param server the broker that was asked
  * @param code the status
- * @param message the status's own words; empty when it has none
+ * @param message the status description; empty when it has none
  * @param reason name of an ErrorReason without its prefix, when the broker gave one
  * @param metadata the variable parts of the message, in order of name
  * @param fields malformed fields, each with what is wrong
- * @param departed whether the request may have left for the server
+ * @param departed whether the request may have been sent to the server
  */
 public record Failure(
         String server,
@@ -74,7 +74,13 @@ public record Failure(
 
     /** Whether another broker, or the same one later, may serve the call. */
     boolean isTransient() {
-        return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
+        return code == Status.Code.UNAVAILABLE
+                // A password that is checked again would count twice against its account.
+                || (code == Status.Code.DEADLINE_EXCEEDED && !hasReason("PASSWORD_CHECK_TOO_SLOW"));
+    }
+
+    boolean hasReason(String name) {
+        return reason.filter(name::equals).isPresent();
     }
 
     /** Whether the server cannot even be reached. */
@@ -108,17 +114,17 @@ public record Failure(
         if (description == null) {
             return causeMessage == null ? "" : causeMessage;
         }
-        // These of gRPC say nothing, with or without names of its classes; what the system said does.
+        // These gRPC descriptions are uninformative, unlike the underlying system error.
         boolean isEmpty = description.startsWith("io exception") || description.startsWith("ssl exception");
         return isEmpty && causeMessage != null ? withoutBytes(withoutClass(causeMessage)) : description;
     }
 
-    /** An exception that wraps another one says its class first: {@code javax.net.ssl.SSLException: what happened}. */
+    /** A wrapping exception starts its message with a class name: {@code javax.net.ssl.SSLException: what happened}. */
     private static String withoutClass(String message) {
         return message.replaceFirst("^[a-z]+(\\.[a-z0-9]+)+\\.[A-Z]\\w*: ", "");
     }
 
-    /** Netty shows what came instead of TLS, which says nothing to people. */
+    /** Netty appends a hex dump of the non-TLS bytes, which does not help users. */
     private static String withoutBytes(String message) {
         return message.replaceFirst("(not an SSL/TLS record): [0-9a-f]+$", "$1");
     }
@@ -144,7 +150,7 @@ public record Failure(
                 try {
                     return Optional.of(any.unpack(type));
                 } catch (InvalidProtocolBufferException e) {
-                    // A detail that cannot be read is as good as none: code and message still tell.
+                    // Ignores an unreadable detail: the code and message still describe the error.
                     return Optional.empty();
                 }
             }

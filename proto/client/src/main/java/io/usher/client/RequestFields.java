@@ -2,7 +2,6 @@ package io.usher.client;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** Properties of API requests that follow from their field names. */
@@ -12,13 +11,9 @@ public final class RequestFields {
 
     private RequestFields() {}
 
-    /**
-     * Whether the request changes something: then, and only then, it carries a request id. The generated class tells
-     * so, too, and making the descriptors of the whole API takes longer than most calls that only read.
-     */
+    /** Whether the request changes something: then, and only then, it carries a request id. */
     public static boolean isMutation(Message request) {
-        return Arrays.stream(request.getClass().getDeclaredMethods())
-                .anyMatch(method -> method.getName().equals("getRequestId"));
+        return request.getDescriptorForType().findFieldByName(REQUEST_ID) != null;
     }
 
     /** The request id of a mutation; empty for a read and for a dry run, whose outcome never matters later. */
@@ -36,11 +31,11 @@ public final class RequestFields {
     }
 
     /**
-     * The same request, of which brokers only say what would come of it.
+     * The same request as a dry run.
      *
      * @throws IllegalArgumentException if the request has no such field, since brokers would carry it out
      */
-    public static <Q extends Message> Q rehearsing(Q request) {
+    public static <Q extends Message> Q asDryRun(Q request) {
         return with(request, VALIDATE_ONLY, true);
     }
 

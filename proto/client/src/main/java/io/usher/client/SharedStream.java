@@ -19,11 +19,11 @@ import java.util.Objects;
 
 /** One stream of assignments to one broker. Thread-safe; outcomes are delivered outside of its lock. */
 final class SharedStream extends ClientCall.Listener<StreamAssignmentsResponse> {
-    /** As many as a broker works on. Further ones wait here, where their time runs and they can still be withdrawn. */
+    /** A broker's concurrency limit per stream. Further requests queue here, and can time out or be cancelled. */
     static final int WINDOW = 256;
 
-    /** As many as a broker has calls under way. */
-    static final int MOST_WAITING = 16_384;
+    /** A broker's limit on calls in flight. */
+    static final int MAX_WAITING = 16_384;
 
     private enum State {
         NEW,
@@ -63,7 +63,7 @@ final class SharedStream extends ClientCall.Listener<StreamAssignmentsResponse> 
                 return false;
             }
             isRefused = state == State.REFUSED;
-            if (!isRefused && waiting.size() < MOST_WAITING) {
+            if (!isRefused && waiting.size() < MAX_WAITING) {
                 enqueue(pending);
                 return true;
             }
@@ -72,7 +72,7 @@ final class SharedStream extends ClientCall.Listener<StreamAssignmentsResponse> 
             pending.callUnary(channel);
         } else {
             pending.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription(MOST_WAITING + " assignments wait in this client; ask when some are answered")
+                    .withDescription(MAX_WAITING + " assignments are already pending in this client; retry later")
                     .asRuntimeException());
         }
         return true;

@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The API of a site, whichever of its brokers serves. Every mutation goes out under a request id, so that it can be
- * repeated on any broker without being done twice. Calls block, except {@link #assign}. Thread-safe: a program needs
- * one client for a site.
+ * repeated on any broker without being done twice. Methods that return a future do not block. Thread-safe: a program
+ * needs one client for a site.
  *
  * <pre>{@code
  * try (SiteClient usher = SiteClient.to("m1:7400", "m2:7400", "m3:7400").tls(ca, certificate, key).build()) {
@@ -50,7 +51,7 @@ public final class SiteClient implements AutoCloseable {
      * @throws IllegalStateException if the client is closed
      */
     public <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, brokers.timeout());
+        return call(method, request, timeout());
     }
 
     /**
@@ -60,11 +61,47 @@ public final class SiteClient implements AutoCloseable {
      */
     public <Q extends Message, A extends Message> A call(
             MethodDescriptor<Q, A> method, Q request, Duration timeout, ClientInterceptor... interceptors) {
+        return attempts(method, request, interceptors).run(timeout);
+    }
+
+    /**
+     * Makes a call without blocking. Stages that depend on the answer must not block, or need an executor of their own.
+     *
+     * @return the answer; fails as {@link #call} does
+     */
+    public <Q extends Message, A extends Message> CompletableFuture<A> callAsync(
+            MethodDescriptor<Q, A> method, Q request) {
+        return callAsync(method, request, timeout());
+    }
+
+    /**
+     * The same with a time limit of its own.
+     *
+     * @param interceptors see each attempt
+     */
+    public <Q extends Message, A extends Message> CompletableFuture<A> callAsync(
+            MethodDescriptor<Q, A> method, Q request, Duration timeout, ClientInterceptor... interceptors) {
+        return attempts(method, request, interceptors).start(timeout, FirstMessage.of(method));
+    }
+
+    /**
+     * Returns the first message of a stream that meets a condition, without blocking, and cancels the stream. If the
+     * stream ends or outlasts its broker's share of the time, the same request goes to the next broker.
+     *
+     * @param method a server-streaming method, such as {@code WatchAssignment}
+     * @return the message; fails as {@link #call} does
+     */
+    public <Q extends Message, A extends Message> CompletableFuture<A> firstMessage(
+            MethodDescriptor<Q, A> method, Q request, Duration timeout, Predicate<A> isWanted) {
+        return attempts(method, request).start(timeout, new FirstMessage<>(method, isWanted));
+    }
+
+    private <Q extends Message, A extends Message> Attempts<Q, A> attempts(
+            MethodDescriptor<Q, A> method, Q request, ClientInterceptor... interceptors) {
         Q identified = RequestFields.isMutation(request)
                 ? RequestFields.withRequestId(request, UUID.randomUUID().toString())
                 : request;
-        return new Attempts<>(brokers, method, identified, RequestFields.idOfChange(identified), List.of(interceptors))
-                .run(timeout);
+        return new Attempts<>(brokers, method, identified, RequestFields.idOfChange(identified), List.of(interceptors));
     }
 
     /**
@@ -75,7 +112,7 @@ public final class SiteClient implements AutoCloseable {
      * @return the answer; fails as {@link #call} does
      */
     public CompletableFuture<AssignSessionResponse> assign(AssignSessionRequest request) {
-        return assign(request, brokers.timeout());
+        return assign(request, timeout());
     }
 
     /** The same with a time limit of its own. */
@@ -102,7 +139,17 @@ public final class SiteClient implements AutoCloseable {
 
     /** The same for any stream; returns also when the broker ends it. */
     public <Q extends Message, A extends Message> void follow(WatchCall<Q, A> watch) {
-        new Following<>(brokers, watch).run();
+        new ResumingWatch<>(brokers, watch).run();
+    }
+
+    /** Returns the time limit of calls that have none of their own. */
+    public Duration timeout() {
+        return brokers.policy().timeout();
+    }
+
+    /** Returns the given and the discovered brokers, in the order in which the next call asks them. */
+    public List<String> brokers() {
+        return List.copyOf(brokers.inOrder());
     }
 
     /** Returns the broker that the next call asks first: the one that answered last. */

@@ -1,4 +1,4 @@
-/** A client for the API of a site, which goes on when a broker fails. Begin with {@link io.usher.client.SiteClient}. */
+/** A client for the API of a site, with failover between brokers. Start with {@link io.usher.client.SiteClient}. */
 @NullMarked
 package io.usher.client;
 

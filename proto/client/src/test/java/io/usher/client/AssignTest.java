@@ -125,7 +125,7 @@ class AssignTest {
                 all.add(usher.assign(request("early")));
                 window.add(first.asked.take());
             }
-            IntStream.range(0, SharedStream.MOST_WAITING).forEach(i -> all.add(usher.assign(request("late-" + i))));
+            IntStream.range(0, SharedStream.MAX_WAITING).forEach(i -> all.add(usher.assign(request("late-" + i))));
 
             CallFailedException refused = failure(usher.assign(request("last")));
             assertThat(refused.details().decisive().code()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);

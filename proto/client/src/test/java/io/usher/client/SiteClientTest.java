@@ -73,7 +73,7 @@ class SiteClientTest {
 
     @Test
     void reachesABrokerAtOnceThatHasComeBack() throws IOException, InterruptedException {
-        try (SiteClient usher = patient(start(first, 0)).build()) {
+        try (SiteClient usher = withLongTimeouts(start(first, 0)).build()) {
             int port = servers.get(0).getPort();
             servers.get(0).shutdownNow().awaitTermination();
             assertThatThrownBy(() -> assign(usher)).hasMessageContaining("UNAVAILABLE");
@@ -134,9 +134,9 @@ class SiteClientTest {
 
     @Test
     void refusesSettingsThatCannotWorkBeforeItConnects() {
-        assertThatThrownBy(() -> SiteClient.to("m1.example:7400").build()).hasMessageContaining("TLS only");
+        assertThatThrownBy(() -> SiteClient.to("m1.example:7400").build()).hasMessageContaining("requires TLS");
         assertThatThrownBy(() -> SiteClient.to("127.0.0.1.example:7400").build())
-                .hasMessageContaining("TLS only");
+                .hasMessageContaining("requires TLS");
         assertThatThrownBy(() -> SiteClient.to("localhost").build()).hasMessageContaining("expected host:port");
         assertThatThrownBy(() -> SiteClient.to()).hasMessageContaining("at least one broker");
     }
@@ -160,10 +160,10 @@ class SiteClientTest {
     }
 
     private ClientBuilder toBoth() throws IOException {
-        return patient(start(first, 0), start(second, 0));
+        return withLongTimeouts(start(first, 0), start(second, 0));
     }
 
-    private static ClientBuilder patient(String... brokers) {
+    private static ClientBuilder withLongTimeouts(String... brokers) {
         return SiteClient.to(brokers).timeout(Duration.ofMinutes(1));
     }
 

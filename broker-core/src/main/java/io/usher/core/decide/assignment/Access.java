@@ -1,6 +1,7 @@
 package io.usher.core.decide.assignment;
 
-import io.usher.core.decide.FolderPath;
+import io.usher.core.decide.common.FolderPath;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.resource.FilterFacts;
@@ -51,6 +52,23 @@ public record Access(
     /** The effective state of a resource, whoever asks. */
     public static ResourceState effectiveState(BrokerView view, Resource resource) {
         return state(resource, FolderPath.to(view, resource.settings().folder()).folders());
+    }
+
+    /**
+     * Whether a resource has rules that the groups reported by a host must not satisfy: on a strict site a host vouches
+     * only within its pool.
+     */
+    public static boolean distrustsGroups(BrokerView view, Resource resource, Optional<HostId> reporter) {
+        if (reporter.isEmpty() || !view.securitySettings().strict()) {
+            return false;
+        }
+        boolean isOwnPool = view.host(reporter.get())
+                .filter(host -> resource.settings().pools().contains(host.pool()))
+                .isPresent();
+        boolean hasRules = !resource.settings().filter().equals(Filter.NONE)
+                || FolderPath.to(view, resource.settings().folder()).folders().stream()
+                        .anyMatch(folder -> !folder.settings().filter().equals(Filter.NONE));
+        return hasRules && !isOwnPool;
     }
 
     /** Whether every filter admits the client. */

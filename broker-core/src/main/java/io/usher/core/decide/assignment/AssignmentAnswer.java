@@ -5,7 +5,7 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.QueueLeft;

@@ -4,15 +4,16 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.CommandTable;
-import io.usher.core.decide.ResourceDecider;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Refusals;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.FilterFacts;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceState;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Refused;
@@ -54,8 +55,24 @@ public final class AssignmentDecider {
         return view.security().knownGroups().of(command.user()).stream()
                 .reduce((earlier, later) -> later)
                 .filter(known -> !known.isOver(context.now()))
+                .filter(known -> counts(known, command))
                 .map(known -> command.in(known.groups()))
                 .orElse(command);
+    }
+
+    /** Groups from a host of another pool count only against the user. */
+    private boolean counts(KnownGroups known, AssignSession command) {
+        return view.resource(command.resource())
+                .filter(resource -> Access.distrustsGroups(view, resource, known.host()))
+                .map(resource -> !accessOf(command.in(known.groups()), resource).isAllowed())
+                .orElse(true);
+    }
+
+    private Access accessOf(AssignSession command, Resource resource) {
+        return Access.of(
+                view,
+                resource,
+                FilterFacts.of(view.names(), command.user(), command.groups(), command.client(), context.now()));
     }
 
     private Decision explained(AssignSession command, Refusal refusal, List<Event> events) {
@@ -71,16 +88,13 @@ public final class AssignmentDecider {
     private Ruling decide(AssignSession command) {
         Optional<Resource> found = view.resource(command.resource());
         if (found.isEmpty()) {
-            return new Ruling(ResourceDecider.notFound(command.resource()), List.of());
+            return new Ruling(Refusals.resourceNotFound(command.resource()), List.of());
         }
         Resource resource = found.get();
-        Access access = Access.of(
-                view,
-                resource,
-                FilterFacts.of(view.names(), command.user(), command.groups(), command.client(), context.now()));
+        Access access = accessOf(command, resource);
         return switch (access.state()) {
             // A disabled resource is hidden: to a user it does not exist.
-            case DISABLED -> new Ruling(ResourceDecider.notFound(command.resource()), List.of());
+            case DISABLED -> new Ruling(Refusals.resourceNotFound(command.resource()), List.of());
             case MAINTENANCE ->
                 Ruling.refuse(
                         RefusalReason.RESOURCE_IN_MAINTENANCE,
@@ -93,6 +107,9 @@ public final class AssignmentDecider {
     }
 
     private Ruling enter(AssignSession command, Resource resource, Access access) {
+        if (!command.blockedTransfers().containsAll(resource.settings().blockedTransfers())) {
+            return Ruling.refuse(RefusalReason.BROWSER_REQUIRED, "resource", resource.id());
+        }
         if (command.returnTo().isPresent()) {
             return new Reconnect(view, context)
                     .returnTo(command, command.returnTo().get(), resource, access);

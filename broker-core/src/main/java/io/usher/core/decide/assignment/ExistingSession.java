@@ -85,8 +85,8 @@ final class ExistingSession {
 
     /**
      * The lost host of such a session, for a prelaunch: the host may only be cut off, and the replacement would give up
-     * unsaved work. A session that was itself prelaunched is no loss: its timer would end it, too. In a site of the
-     * first release each is replaced all the same.
+     * unsaved work. A session that was itself prelaunched is no loss: its timer would end it, too. At feature level 1
+     * each is replaced all the same.
      */
     Optional<HostId> outOfSight(AssignSession command) {
         boolean isSpared =
@@ -102,7 +102,7 @@ final class ExistingSession {
 
     private List<Session> inReach(UserName user) {
         List<Session> own = view.sessionsOf(user);
-        // Most users who log on have no session: the morning rush must do no further work.
+        // Fast path for logon storms: most users who log on have no session.
         if (own.isEmpty()) {
             return own;
         }
@@ -144,8 +144,8 @@ final class ExistingSession {
     }
 
     /**
-     * The session that was left last is the one that the user expects. In a site of the first release the oldest
-     * session comes first.
+     * The session that was left last is the one that the user expects. At feature level 1 the oldest session comes
+     * first.
      */
     private int lastLeftFirst(Session one, Session other) {
         boolean isLeft = one.state() == SessionState.DISCONNECTED && other.state() == SessionState.DISCONNECTED;

@@ -5,9 +5,8 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.BindingDecider;
-import io.usher.core.decide.Ruling;
-import io.usher.core.decide.SessionDecider;
+import io.usher.core.decide.common.Refusals;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.CursorMoved;
@@ -73,7 +72,7 @@ final class NewSession {
         }
         boolean isAnyPoolDedicated = view.bindings().isAnyPoolDedicated();
         if (isAnyPoolDedicated
-                && new OwnHost(view, command.wish())
+                && new DedicatedHostSearch(view, command.wish())
                         .isNameMissing(resource.settings().pools())) {
             return Ruling.refuse(RefusalReason.CLIENT_NAME_MISSING, "resource", resource.id());
         }
@@ -130,22 +129,26 @@ final class NewSession {
 
     private PoolSearch search(AssignSession command, Resource resource, UsageLimits limits, SingleSessionHosts hosts) {
         List<PoolId> pools = resource.settings().pools();
-        // One flag saves all other users further work.
-        Optional<HostBinding> own =
-                view.bindings().isAnyPoolDedicated() ? new OwnHost(view, command.wish()).in(pools) : Optional.empty();
-        return own.map(binding -> new OwnHost(view, command.wish())
+        // Checking one flag skips this work at sites without dedicated pools.
+        Optional<HostBinding> own = view.bindings().isAnyPoolDedicated()
+                ? new DedicatedHostSearch(view, command.wish()).in(pools)
+                : Optional.empty();
+        return own.map(binding -> new DedicatedHostSearch(view, command.wish())
                         .search(binding, limits, resource.settings().labels().requiredLabels()))
                 .orElseGet(() -> PoolSearch.through(
-                        view, pools, limits, new PoolSearch.Asker(placeOf(command), wishes(command, resource), hosts)));
+                        view,
+                        pools,
+                        limits,
+                        new PoolSearch.Asker(placeOf(command), labelSets(command, resource), hosts)));
     }
 
     /** Labels that the host should carry; empty for any host, as for most resources. */
-    private List<List<Label>> wishes(AssignSession command, Resource resource) {
+    private List<List<Label>> labelSets(AssignSession command, Resource resource) {
         LabelPolicy policy = resource.settings().labels();
         if (policy.isNone()) {
             return List.of();
         }
-        return policy.wishes(
+        return policy.labelSets(
                 policy.preferClientZone()
                         ? view.siteSettings().zoneOf(command.client().address())
                         : Optional.empty());
@@ -196,7 +199,7 @@ final class NewSession {
         Session session = begin(command, resource, host);
         List<Event> events = new ArrayList<>();
         for (Session lost : new ExistingSession(view, resource).superseded(command.user())) {
-            Session ended = SessionDecider.endedUntold(lost, EndReason.SUPERSEDED, context);
+            Session ended = lost.endedUnconfirmed(EndReason.SUPERSEDED, context.now(), context.position());
             events.add(new SessionChanged(ended, SessionChange.ENDED));
         }
         events.add(new SessionChanged(session, SessionChange.GRANTED));
@@ -204,9 +207,9 @@ final class NewSession {
             events.add(new CursorMoved(host.pool(), host.id()));
         }
         if (view.bindings().isAnyPoolDedicated() && decision.rule() == DecisionRule.PLACED) {
-            Optional<BindingOwner> owner = new OwnHost(view, command.wish()).owner(host.pool());
+            Optional<BindingOwner> owner = new DedicatedHostSearch(view, command.wish()).owner(host.pool());
             if (owner.isPresent() && view.bindings().all().size() >= Limits.BINDINGS) {
-                return BindingDecider.full();
+                return Refusals.tooManyBindings();
             }
             owner.map(found -> new HostBinding(host.id(), host.pool(), found, context.now(), context.position()))
                     .ifPresent(binding -> events.add(new BindingChanged(binding)));
@@ -231,7 +234,7 @@ final class NewSession {
                 launches));
     }
 
-    /** All sessions that begin at the same time share one status: thousands in a storm of logons. */
+    /** All sessions that begin at the same time share one status: thousands in a logon storm. */
     private SessionStatus pending() {
         SessionStatus pending = SessionStatus.pending(context.now());
         return view.newestSession().map(Session::status).filter(pending::equals).orElse(pending);

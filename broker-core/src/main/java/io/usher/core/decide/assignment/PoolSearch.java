@@ -48,14 +48,14 @@ record PoolSearch(
      * The request of the search.
      *
      * @param place of a waiting user; users before it are not overtaken
-     * @param wishes labels that the host should carry, the best first and the required ones last; empty for any host
+     * @param labelSets labels that the host should carry, the best first and the required ones last; empty for any host
      * @param hosts that cannot take another session of the user
      */
-    record Asker(Optional<QueueEntry> place, List<List<Label>> wishes, SingleSessionHosts hosts) {}
+    record Asker(Optional<QueueEntry> place, List<List<Label>> labelSets, SingleSessionHosts hosts) {}
 
     /**
-     * Searches. A host with failing logons comes after those of all pools; in a site of the first release only after
-     * those of its own.
+     * Searches. A host with failing logons comes after those of all pools; at feature level 1 only after those of its
+     * own.
      *
      * @param pools at least one, all of which exist: a pool in use cannot be deleted
      * @param limits for the user who asks
@@ -134,7 +134,7 @@ record PoolSearch(
         return view.host(host).orElseThrow().status().failures().areDemoting();
     }
 
-    /** The reason that excludes all hosts of the pool, whatever their state. */
+    /** The reason, if any, that excludes all hosts of the pool regardless of their state. */
     private static Optional<Verdict> closed(
             BrokerView view, PoolId pool, Optional<LimitFinding> reached, Optional<QueueEntry> asker) {
         if (reached.isPresent() && reached.get().policy().refuses()) {
@@ -148,18 +148,19 @@ record PoolSearch(
      * logons counts only where there is no other: a preference must not prevent logons.
      */
     private static List<Label> meetable(BrokerView view, PoolId pool, Asker asker) {
-        List<List<Label>> wishes = asker.wishes();
-        if (wishes.isEmpty()) {
+        List<List<Label>> labelSets = asker.labelSets();
+        if (labelSets.isEmpty()) {
             return List.of();
         }
         Optional<List<Label>> met = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
                 ? firstMet(pool, asker, verdict -> verdict == Verdict.ELIGIBLE)
                 : Optional.empty();
-        return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable)).orElseGet(() -> wishes.get(wishes.size() - 1));
+        return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable))
+                .orElseGet(() -> labelSets.get(labelSets.size() - 1));
     }
 
     private static Optional<List<Label>> firstMet(PoolId pool, Asker asker, Predicate<Verdict> isGood) {
-        return asker.wishes().stream()
+        return asker.labelSets().stream()
                 .filter(wish -> asker.hosts().ranking(pool, wish).best(1).stream()
                         .map(CandidateVerdict::verdict)
                         .anyMatch(isGood))
@@ -169,7 +170,7 @@ record PoolSearch(
     private static Placement place(BrokerView view, Pool pool, List<Label> labels, Asker asker) {
         Placement placement =
                 Placement.search(pool.settings(), asker.hosts().ranking(pool.id(), labels), view.cursor(pool.id()));
-        return asker.wishes().isEmpty()
+        return asker.labelSets().isEmpty()
                 ? placement
                 : new Placement(placement.chosen(), placement.candidates(), counts(view, pool.id(), asker));
     }
@@ -182,7 +183,7 @@ record PoolSearch(
 
     /** The number of hosts for each verdict among those with the required labels, and the number of the others. */
     private static List<VerdictCount> counts(BrokerView view, PoolId pool, Asker asker) {
-        List<Label> required = asker.wishes().get(asker.wishes().size() - 1);
+        List<Label> required = asker.labelSets().get(asker.labelSets().size() - 1);
         List<VerdictCount> counts =
                 new ArrayList<>(asker.hosts().ranking(pool, required).counts());
         int suitable = counts.stream().mapToInt(VerdictCount::hosts).sum();

@@ -4,7 +4,7 @@ import io.usher.core.command.Answer.Queued;
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.QueueEntryChanged;
 import io.usher.core.model.broker.FeatureLevel;
@@ -83,7 +83,7 @@ final class QueueAdmission {
         return queued(entry, decision);
     }
 
-    /** A repeated request updates the client of the place; in a site of the first release the first client stays. */
+    /** A repeated request updates the client of the place; at feature level 1 the first client stays. */
     private QueueEntry kept(QueueEntry place, AssignSession command) {
         Wish wish = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? command.wish() : place.wish();
         return place.prolonged(context.now(), command.mayWait().orElseThrow(), wish);

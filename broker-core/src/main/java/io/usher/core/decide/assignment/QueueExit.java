@@ -28,7 +28,7 @@ public final class QueueExit {
      * The resulting events.
      *
      * @param refused every place that the command ends
-     * @return these, and then the places that move up; none does in a site of the first release
+     * @return these, and then the places that move up; none does at feature level 1
      */
     public static List<Event> of(BrokerView view, List<QueueLeft> refused) {
         List<Event> events = new ArrayList<>(refused);

@@ -56,7 +56,7 @@ public final class QueueOrder {
         UsageLimits limits = new UsageLimits(view, entry.user(), resource);
         return binding(view, entry)
                 .filter(binding -> binding.pool().equals(pool))
-                .map(binding -> new OwnHost(view, entry.wish()).search(binding, limits, required))
+                .map(binding -> new DedicatedHostSearch(view, entry.wish()).search(binding, limits, required))
                 .flatMap(PoolSearch::chosen)
                 .isPresent();
     }
@@ -69,7 +69,7 @@ public final class QueueOrder {
         }
         List<PoolId> pools =
                 view.resource(entry.resource()).orElseThrow().settings().pools();
-        OwnHost own = new OwnHost(view, entry.wish());
+        DedicatedHostSearch own = new DedicatedHostSearch(view, entry.wish());
         return own.isNameMissing(pools) ? Optional.empty() : own.in(pools);
     }
 

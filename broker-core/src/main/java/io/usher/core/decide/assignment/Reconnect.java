@@ -3,7 +3,7 @@ package io.usher.core.decide.assignment;
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.Ruling;
+import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
@@ -84,8 +84,8 @@ final class Reconnect {
     }
 
     /**
-     * Whether a prelaunch would cost its user a requested ticket. One ticket for both would not do: it admits the first
-     * arrival only. In a site of the first release the ticket becomes void.
+     * Whether a prelaunch would invalidate a ticket that its user requested. The two cannot share a ticket, which
+     * admits only the first arrival. At feature level 1 the ticket becomes void.
      */
     private boolean isTicketNeeded(AssignSession command, Session session) {
         return view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)

@@ -57,8 +57,9 @@ final class SingleSessionHosts {
             return Optional.empty();
         }
         ExistingSession existing = new ExistingSession(view, resource);
-        Optional<HostId> dedicated =
-                new OwnHost(view, wish).in(resource.settings().pools()).map(HostBinding::host);
+        Optional<HostId> dedicated = new DedicatedHostSearch(view, wish)
+                .in(resource.settings().pools())
+                .map(HostBinding::host);
         return sessions.stream()
                 .filter(session ->
                         resource.settings().pools().contains(session.seat().pool()))

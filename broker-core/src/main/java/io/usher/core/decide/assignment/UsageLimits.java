@@ -67,15 +67,15 @@ final class UsageLimits {
     /** A user who has opened the resource in a live session does not count again. */
     Optional<LimitFinding> ofResource() {
         ResourceLimit limit = resource.settings().limit();
-        int most = limit.concurrentUserLimit();
-        if (most == 0) {
+        int max = limit.concurrentUserLimit();
+        if (max == 0) {
             return Optional.empty();
         }
         int found = view.usersOf(resource.id());
         boolean isAmongThem = view.sessionsOf(user).stream().anyMatch(session -> session.hasOpened(resource.id()));
-        return found >= most && !isAmongThem
+        return found >= max && !isAmongThem
                 ? Optional.of(
-                        new LimitFinding(LimitKind.USERS_OF_RESOURCE, most, found, limit.overConcurrentUserLimit()))
+                        new LimitFinding(LimitKind.USERS_OF_RESOURCE, max, found, limit.overConcurrentUserLimit()))
                 : Optional.empty();
     }
 }

@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param disabled whether it refuses clients and agents, and cannot become the primary
  * @param priority 0 to 1000; after an election the broker with the highest priority among those that have caught up
  *     leads
- * @param failbackAfter how long it must have been steady, 1 s to 1 day, before it takes the leadership from one of
+ * @param failbackAfter how long it must have been stable, 1 s to 1 day, before it takes the leadership from one of
  *     lower priority that was elected without it; empty for never
  * @param alternateAddresses further addresses of its API, for instance in another network: host:port, at most
- *     {@link #MOST_ADDRESSES}
+ *     {@link #MAX_ADDRESSES}
  * @param raisedLog temporary log level; empty for the configured one
  * @param standby whether it is to follow without a vote
  */
@@ -37,20 +37,20 @@ public record BrokerSettings(
     public static final BrokerSettings DEFAULTS = new BrokerSettings("", false, 0);
 
     /** The highest priority. */
-    public static final int MOST_PRIORITY = 1_000;
+    public static final int MAX_PRIORITY = 1_000;
 
-    /** The number of networks of one machine. */
-    public static final int MOST_ADDRESSES = 8;
+    /** Enough for one address on each network of a machine. */
+    public static final int MAX_ADDRESSES = 8;
 
     public BrokerSettings {
         Identifier.requireText("description", description, Pool.MAX_DESCRIPTION);
-        if (priority < 0 || priority > MOST_PRIORITY) {
-            throw new IllegalArgumentException("priority must be 0 to " + MOST_PRIORITY + ", found " + priority);
+        if (priority < 0 || priority > MAX_PRIORITY) {
+            throw new IllegalArgumentException("priority must be 0 to " + MAX_PRIORITY + ", found " + priority);
         }
         failbackAfter.ifPresent(
                 after -> Range.require("failback-after", after, Duration.ofSeconds(1), Duration.ofDays(1)));
         alternateAddresses = List.copyOf(alternateAddresses);
-        Range.require("number of alternate addresses", alternateAddresses.size(), 0, MOST_ADDRESSES);
+        Range.require("number of alternate addresses", alternateAddresses.size(), 0, MAX_ADDRESSES);
         alternateAddresses.forEach(Registration::requireEndpoint);
     }
 

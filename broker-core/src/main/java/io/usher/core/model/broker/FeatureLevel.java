@@ -23,6 +23,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Session helpers: tickets have launches, and hosts report the resources that run. */
     public static final FeatureLevel LAUNCHES = new FeatureLevel(4);
 
+    /** Security settings, and the rules and records that depend on them. */
+    public static final FeatureLevel SECURITY = new FeatureLevel(4);
+
     /** To be raised with the first change that a released version could not execute. */
     private static final int HIGHEST = 4;
 

@@ -8,6 +8,6 @@ public enum LeadCause {
     PROMOTION,
     /** It has a higher priority than the elected broker. */
     PRIORITY,
-    /** It has a higher priority, returned, and was steady for the configured time. */
+    /** It has a higher priority, returned, and was stable for the configured time. */
     FAILBACK
 }

@@ -22,7 +22,7 @@ public record RaisedLog(LogLevel level, String category, Duration lasting, Optio
 
     public RaisedLog {
         Identifier.requireText("category", category, MAX_CATEGORY);
-        Range.require("time of a log level", lasting, Duration.ofSeconds(1), Duration.ofDays(7));
+        Range.require("log level duration", lasting, Duration.ofSeconds(1), Duration.ofDays(7));
     }
 
     /** The same level, which begins now unless it has begun already. */

@@ -1,16 +1,21 @@
 package io.usher.core.model.broker;
 
+import static java.util.function.Predicate.not;
+
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.security.Former;
+import io.usher.core.model.security.SecuritySettings;
+import java.util.Optional;
 
 /**
  * One Raft group: the unit of consensus, isolation and scale.
  *
  * @param displayName free text for people, at most 512 characters
  * @param featureLevel limits the commands in the log of the site
+ * @param security empty while the site has the default security settings
  * @param changed position of the latest change; serves as the etag
  */
 public record Site(
@@ -18,6 +23,7 @@ public record Site(
         String displayName,
         SiteSettings settings,
         @AddedLater(level = 2) FeatureLevel featureLevel,
+        @AddedLater(level = 4) Optional<SecuritySettings> security,
         LogPosition changed)
         implements Former {
 
@@ -25,13 +31,28 @@ public record Site(
         Identifier.requireText("display name", displayName, Pool.MAX_DESCRIPTION);
     }
 
+    /** A site with the default security settings. */
+    public Site(SiteId id, String displayName, SiteSettings settings, FeatureLevel featureLevel, LogPosition changed) {
+        this(id, displayName, settings, featureLevel, Optional.empty(), changed);
+    }
+
+    public SecuritySettings securitySettings() {
+        return security.orElse(SecuritySettings.DEFAULTS);
+    }
+
+    /** The site with other security settings. */
+    public Site with(SecuritySettings newSecurity, LogPosition position) {
+        Optional<SecuritySettings> own = Optional.of(newSecurity).filter(not(SecuritySettings.DEFAULTS::equals));
+        return new Site(id, displayName, settings, featureLevel, own, position);
+    }
+
     /** The site with other settings. */
     public Site with(String newName, SiteSettings newSettings, LogPosition position) {
-        return new Site(id, newName, newSettings, featureLevel, position);
+        return new Site(id, newName, newSettings, featureLevel, security, position);
     }
 
     /** The site at another feature level. */
     public Site with(FeatureLevel newLevel, LogPosition position) {
-        return new Site(id, displayName, settings, newLevel, position);
+        return new Site(id, displayName, settings, newLevel, security, position);
     }
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param standby whether it is to be one
  * @param standInAfter how long a voter must have been missing, 1 s to 1 day, until this standby gets its vote; empty
- *     for {@link #USUAL_PATIENCE}
+ *     for {@link #DEFAULT_TIMEOUT}
  */
 public record StandbySettings(boolean standby, Optional<Duration> standInAfter) {
 
     /** Longer than the restart of a machine. */
-    public static final Duration USUAL_PATIENCE = Duration.ofSeconds(30);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Releases of lower levels have no standbys. */
     public static final FeatureLevel LEVEL = new FeatureLevel(2);
@@ -33,8 +33,8 @@ public record StandbySettings(boolean standby, Optional<Duration> standInAfter) 
     }
 
     /** How long a voter must have been missing. */
-    public Duration patience() {
-        return standInAfter.orElse(USUAL_PATIENCE);
+    public Duration timeout() {
+        return standInAfter.orElse(DEFAULT_TIMEOUT);
     }
 
     /** The feature level that the site must have. */

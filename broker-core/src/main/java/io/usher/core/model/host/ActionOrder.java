@@ -41,7 +41,8 @@ public record ActionOrder(ActionKind kind, String title, String text, Duration t
         Identifier.requireText("text of a message", text, MAX_TEXT);
         boolean isMessage = kind == ActionKind.MESSAGE;
         if (isMessage == text.isEmpty() || (!isMessage && !title.isEmpty())) {
-            throw new IllegalArgumentException("a message must have a text and nothing else may, found '" + text
+            throw new IllegalArgumentException("text is required for a message and not allowed for other actions,"
+                    + " found '" + text
                     + "' titled '" + title + "' for " + kind);
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record CounterReading(String counter, int permille) {
 
-    /** Most counters of its own that a host reports. */
+    /** Maximum number of custom counters that a host reports. */
     public static final int MAX_READINGS = 8;
 
     /** Everything in use; also assumed for a counter that a host does not report. */

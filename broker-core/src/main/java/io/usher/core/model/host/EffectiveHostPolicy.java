@@ -21,7 +21,7 @@ public record EffectiveHostPolicy(
 
     /** Weight of a host where none is set. */
     public static final int DEFAULT_WEIGHT = 100;
-    /** Seats of a host where none are set: the default of the product that serves as the model. */
+    /** Seats of a host where none are set; the same default as in the product that Usher is modelled on. */
     public static final int DEFAULT_MAX_SESSIONS = 250;
     /** No limit on pending logons. */
     public static final int DEFAULT_PENDING_LOGON_LIMIT = 0;

@@ -49,7 +49,7 @@ public sealed interface HostCounter {
     /** Memory. */
     record Memory() implements HostCounter {
 
-        private static final long MOST_BYTES = 1L << 48;
+        private static final long MAX_BYTES = 1L << 48;
 
         @Override
         public long measured(Load load) {
@@ -69,13 +69,13 @@ public sealed interface HostCounter {
         @Override
         public long capacity(Load load, int maxSessions) {
             // Keeps the sum over all hosts below 2^63.
-            return Math.min(load.memoryTotalBytes(), MOST_BYTES) / 1_024 / 1_000;
+            return Math.min(load.memoryTotalBytes(), MAX_BYTES) / 1_024 / 1_000;
         }
     }
 
     /**
-     * A counter of the administrator's own. A host that does not report it counts as full: otherwise hosts without a
-     * measurement would attract all users.
+     * A custom counter. A host that does not report it counts as full: otherwise hosts without a measurement would
+     * attract all users.
      */
     record Custom(String name) implements HostCounter {
         @Override

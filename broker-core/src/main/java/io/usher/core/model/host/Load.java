@@ -13,9 +13,9 @@ import java.util.OptionalInt;
  * @param memoryUsedBytes memory not available to new processes, at most the total
  * @param memoryTotalBytes memory present; 0 when unknown
  * @param reported position up to which the counters show what happened; sessions confirmed by then are covered by it
- * @param custom counters of the administrator's own, sorted by name, at most {@link CounterReading#MAX_READINGS}
- * @param startingMilliseats thousandths of a seat by which sessions that are covered were still short of what they
- *     would take, because they had just begun; at most {@value #MAX_STARTING_MILLISEATS}
+ * @param custom custom counters, sorted by name, at most {@link CounterReading#MAX_READINGS}
+ * @param startingMilliseats load that covered sessions will still add as they finish starting, in thousandths of a
+ *     seat; at most {@value #MAX_STARTING_MILLISEATS}
  * @param processors how many are present, at most {@value #MAX_PROCESSORS}; 0 when unknown
  */
 public record Load(
@@ -27,17 +27,17 @@ public record Load(
         @AddedLater(level = 2) OptionalInt startingMilliseats,
         @AddedLater(level = 2) int processors) {
 
-    /** Most memory that a host may report: 1 PiB. */
+    /** Maximum memory that a host may report: 1 PiB. */
     public static final long MAX_MEMORY_BYTES = 1L << 50;
 
-    /** Most that sessions may be short of: a million of them that have just begun. */
+    /** Upper bound: a million sessions that have just started. */
     public static final int MAX_STARTING_MILLISEATS = 1_000_000_000;
 
-    /** Most processors that a host may report. */
+    /** Maximum processors that a host may report. */
     public static final int MAX_PROCESSORS = 65_536;
 
     // Less memory than this is a wrong report; the bound also keeps the scaled total above zero.
-    private static final long LEAST_MEMORY_BYTES = 1L << 20;
+    private static final long MIN_MEMORY_BYTES = 1L << 20;
 
     /** Before the first report. */
     public static final Load NONE = new Load(0, 0, 0, LogPosition.NONE);
@@ -49,14 +49,12 @@ public record Load(
         requireProcessors(processors);
     }
 
-    /** Without counters of the administrator's own, and without fields that only later releases report. */
+    /** Without custom counters, and without fields that only later releases report. */
     public Load(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, LogPosition reported) {
         this(cpuPermille, memoryUsedBytes, memoryTotalBytes, reported, List.of(), OptionalInt.empty(), 0);
     }
 
-    /**
-     * The value of a counter of the administrator's own, {@link CounterReading#FULL} where the host does not report it.
-     */
+    /** The value of a custom counter, {@link CounterReading#FULL} where the host does not report it. */
     public int custom(String counter) {
         for (CounterReading reading : custom) {
             if (reading.counter().equals(counter)) {
@@ -68,7 +66,7 @@ public record Load(
 
     /** Memory used divided by memory present, in millionths; 0 when unknown. */
     public long memoryRatio() {
-        if (memoryTotalBytes < LEAST_MEMORY_BYTES) {
+        if (memoryTotalBytes < MIN_MEMORY_BYTES) {
             return 0;
         }
         // In KiB, so that the product stays below 2^63 for up to 1 PiB.

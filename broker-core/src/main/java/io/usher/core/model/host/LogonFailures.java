@@ -12,9 +12,7 @@ import java.time.Duration;
  */
 public record LogonFailures(int failedLogons, LogTime latestFailure) {
 
-    /**
-     * The number from which on a host is ranked last. One failure may be a user who went away; three are the host's.
-     */
+    /** Failures after which a host is ranked last. One may be a user who gave up; three point to the host. */
     public static final int DEMOTING = 3;
     /** How long failures count against a host after the latest one. */
     public static final Duration MEMORY = Duration.ofMinutes(5);

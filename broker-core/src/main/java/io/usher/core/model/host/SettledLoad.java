@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param sessions included in it
  * @param cpu processor time
  * @param memory likewise
- * @param custom counters of the administrator's own, sorted by name, at most {@link CustomCounter#MAX_COUNTERS}
+ * @param custom custom counters, sorted by name, at most {@link CustomCounter#MAX_COUNTERS}
  */
 public record SettledLoad(int sessions, long cpu, long memory, List<CounterLoad> custom) {
 
@@ -25,7 +25,7 @@ public record SettledLoad(int sessions, long cpu, long memory, List<CounterLoad>
         CustomCounter.requireSorted(custom.stream().map(CounterLoad::counter).toList(), CustomCounter.MAX_COUNTERS);
     }
 
-    /** The expected value of a counter of the administrator's own. */
+    /** The expected value of a custom counter. */
     public record CounterLoad(String counter, long load) {
 
         public CounterLoad {

@@ -22,7 +22,7 @@ public record Delivery(DeliveryState state, int attempts, String problem) {
 
     /** Throws {@link IllegalArgumentException} when the text is too long or has invalid characters. */
     public static void requireProblem(String problem) {
-        Identifier.requireText("problem of a delivery", problem, MAX_PROBLEM);
+        Identifier.requireText("delivery error", problem, MAX_PROBLEM);
     }
 
     /** The delivery after one more attempt. */

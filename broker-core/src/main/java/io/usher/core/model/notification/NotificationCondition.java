@@ -15,10 +15,10 @@ import java.util.Optional;
 public record NotificationCondition(NotificationMeasure measure, Optional<PoolId> pool, int above, Duration hold) {
 
     /**
-     * Least time below the threshold until a notification is resolved, so that an oscillating measure does not cause
+     * Minimum time below the threshold until a notification is resolved, so that an oscillating measure does not cause
      * many.
      */
-    private static final Duration LEAST_CALM = Duration.ofMinutes(1);
+    private static final Duration MIN_QUIET_TIME = Duration.ofMinutes(1);
 
     private static final int MAX_PERCENT = 99;
     private static final int MAX_COUNT = 2_000_000;
@@ -35,6 +35,6 @@ public record NotificationCondition(NotificationMeasure measure, Optional<PoolId
      * least 1 min.
      */
     public Duration calm() {
-        return hold.compareTo(LEAST_CALM) < 0 ? LEAST_CALM : hold;
+        return hold.compareTo(MIN_QUIET_TIME) < 0 ? MIN_QUIET_TIME : hold;
     }
 }

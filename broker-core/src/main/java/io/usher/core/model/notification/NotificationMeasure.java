@@ -1,9 +1,9 @@
 package io.usher.core.model.notification;
 
-/** The measure of a rule of notifications, for one pool or for the whole site. */
+/** The measure of a notification rule, for one pool or for the whole site. */
 public enum NotificationMeasure {
     /**
-     * Sessions for a hundred seats of the open hosts, rounded down. 100 when there are hosts and none is open, since
+     * Sessions as a percentage of the open hosts' seats, rounded down. 100 when there are hosts and none is open, since
      * users cannot log on.
      */
     SEATS,

@@ -3,7 +3,7 @@ package io.usher.core.model.notification;
 import io.usher.core.model.Identifier;
 
 /**
- * Names a rule of notifications. Chosen by people.
+ * Names a notification rule. Chosen by people.
  *
  * @param value 1 to 63 characters of a-z, 0-9, and inside also '-' and '.'
  */

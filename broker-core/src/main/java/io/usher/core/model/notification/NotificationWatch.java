@@ -5,7 +5,7 @@ import io.usher.core.model.LogTime;
 import java.util.Optional;
 
 /**
- * The state of a rule of notifications.
+ * The state of a notification rule.
  *
  * @param raised the open notification, if there is one
  * @param turned since when the measure has called for a change: to raise a notification, or to resolve it

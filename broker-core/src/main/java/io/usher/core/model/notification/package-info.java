@@ -1,4 +1,4 @@
-/** Rules of notifications, and the notifications that they raised. */
+/** Notification rules, and the notifications that they raised. */
 @NullMarked
 package io.usher.core.model.notification;
 

@@ -5,9 +5,9 @@ import io.usher.core.model.Range;
 /**
  * The relative weight of each ratio in the resource-based method.
  *
- * @param sessionsWeight of seats taken, 1 to 1000; 100 is usual
- * @param memoryWeight of memory used, 1 to 1000; 100 is usual
- * @param cpuWeight of processor time used, 1 to 1000; 100 is usual
+ * @param sessionsWeight of seats taken, 1 to 1000; 100 by default
+ * @param memoryWeight of memory used, 1 to 1000; 100 by default
+ * @param cpuWeight of processor time used, 1 to 1000; 100 by default
  */
 public record CounterWeights(int sessionsWeight, int memoryWeight, int cpuWeight) {
 

@@ -9,7 +9,7 @@ import java.util.List;
  * @param memory bytes used divided by bytes present
  * @param cpu share of processor time used
  * @param weights of these three; a weight has no effect where its ratio is off
- * @param custom counters of the administrator's own, sorted by name, at most {@link CustomCounter#MAX_COUNTERS}
+ * @param custom custom counters, sorted by name, at most {@link CustomCounter#MAX_COUNTERS}
  */
 public record Counters(
         boolean sessions, boolean memory, boolean cpu, CounterWeights weights, List<CustomCounter> custom) {
@@ -25,7 +25,7 @@ public record Counters(
         }
     }
 
-    /** Without counters of the administrator's own. */
+    /** Without custom counters. */
     public Counters(boolean sessions, boolean memory, boolean cpu, CounterWeights weights) {
         this(sessions, memory, cpu, weights, List.of());
     }

@@ -21,7 +21,7 @@ public record DedicationPolicy(DedicationMode dedicated, Optional<Duration> bind
 
     public DedicationPolicy {
         bindingUnused.ifPresent(
-                unused -> Range.require("time after which unused bindings go", unused, MIN_UNUSED, MAX_UNUSED));
+                unused -> Range.require("expiry time of unused bindings", unused, MIN_UNUSED, MAX_UNUSED));
     }
 
     /** Whether the hosts are dedicated. */

@@ -47,7 +47,7 @@ public record PoolSettings(
 
     public PoolSettings {
         Range.require("ticket lifetime", ticketLifetime, MIN_TICKET_LIFETIME, MAX_TICKET_LIFETIME);
-        Range.require("least number of open hosts", minOpenHosts, 0, MAX_OPEN_HOSTS);
+        Range.require("minimum number of open hosts", minOpenHosts, 0, MAX_OPEN_HOSTS);
         routes = Route.requireRoutes(routes);
     }
 

@@ -10,7 +10,7 @@ import io.usher.core.model.LogTime;
  * @param time of that command
  * @param openHosts number at that time
  * @param wantedHosts recommended number
- * @param workloadPercent sessions for a hundred seats of the open hosts, rounded up; 100 where there is no seat
+ * @param workloadPercent sessions as a percentage of the open hosts' seats, rounded up; 100 where there is no seat
  */
 public record ScalingAdvice(
         LogPosition position,

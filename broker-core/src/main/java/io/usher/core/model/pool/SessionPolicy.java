@@ -34,7 +34,7 @@ public record SessionPolicy(
     public static final SessionPolicy ONE_PER_USER = new SessionPolicy(true, Optional.empty(), UserLimit.NONE);
 
     public SessionPolicy {
-        Range.require("time for which prelaunched sessions are held", prelaunchHold, MIN_HOLD, MAX_HOLD);
+        Range.require("prelaunch hold time", prelaunchHold, MIN_HOLD, MAX_HOLD);
     }
 
     /** A policy under which every application has a session of its own. */

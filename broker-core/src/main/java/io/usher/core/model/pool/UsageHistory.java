@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How full a pool, or the site, has been.
+ * The usage history of a pool or the site.
  *
  * @param pool empty for the site
  * @param changes the latest hours in which sessions or seats changed, the oldest first; at most {@value #HOURS}

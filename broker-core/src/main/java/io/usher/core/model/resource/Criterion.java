@@ -45,8 +45,8 @@ public record Criterion(CriterionKind kind, boolean negated, List<String> object
     }
 
     /** Missing data matches no pattern, not even one that matches every text. */
-    private static boolean isAs(String pattern, String told) {
-        return !told.isEmpty() && new NamePattern(pattern).matches(told);
+    private static boolean isAs(String pattern, String actual) {
+        return !actual.isEmpty() && new NamePattern(pattern).matches(actual);
     }
 
     private static void requireForm(CriterionKind kind, String object) {

@@ -14,7 +14,7 @@ public record Filter(List<FilterRule> rules, FilterEffect otherwise) {
 
     /** Most rules of one filter. */
     public static final int MAX_RULES = 64;
-    /** Most objects in all rules of one filter, which bounds the cost of an assignment. */
+    /** Maximum objects in all rules of one filter, which bounds the cost of an assignment. */
     public static final int MAX_OBJECTS = 1_024;
 
     /** Admits every user, without a rule as the reason. */

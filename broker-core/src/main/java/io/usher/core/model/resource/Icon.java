@@ -6,9 +6,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The picture of a resource.
+ * The icon of a resource.
  *
- * @param value the name of a picture that portals have, or a PNG as a data URL
+ * @param value the name of a built-in icon, or a PNG as a data URL
  */
 public record Icon(String value) {
 
@@ -36,8 +36,8 @@ public record Icon(String value) {
         if (value.startsWith(DATA_URL)) {
             requirePng(decoded(value));
         } else if (!BUILT_IN.contains(value)) {
-            throw new IllegalArgumentException("must be one of " + String.join(", ", BUILT_IN) + ", or " + DATA_URL
-                    + " and a PNG, found another text");
+            throw new IllegalArgumentException(
+                    "must be one of " + String.join(", ", BUILT_IN) + ", or " + DATA_URL + " followed by a PNG image");
         }
     }
 
@@ -67,7 +67,7 @@ public record Icon(String value) {
                     + "; 96 by 96 pixels are enough");
         }
         if (!Arrays.equals(SIGNATURE, Arrays.copyOf(picture, SIGNATURE.length))) {
-            throw new IllegalArgumentException("must be a PNG, found another kind of data");
+            throw new IllegalArgumentException("must be a PNG image");
         }
     }
 }

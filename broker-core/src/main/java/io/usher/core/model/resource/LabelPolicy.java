@@ -18,14 +18,14 @@ import java.util.Optional;
  */
 public record LabelPolicy(List<Label> requiredLabels, List<Label> preferredLabels, boolean preferClientZone) {
 
-    /** Most labels that are required, and most that are preferred. */
-    public static final int MAX_WISHES = 8;
+    /** Maximum labels that are required, and most that are preferred. */
+    public static final int MAX_LABEL_SETS = 8;
     /** No requirements and no preferences. */
     public static final LabelPolicy NONE = new LabelPolicy(List.of(), List.of(), false);
 
     public LabelPolicy {
-        Range.require("number of required labels", requiredLabels.size(), 0, MAX_WISHES);
-        Range.require("number of preferred labels", preferredLabels.size(), 0, MAX_WISHES);
+        Range.require("number of required labels", requiredLabels.size(), 0, MAX_LABEL_SETS);
+        Range.require("number of preferred labels", preferredLabels.size(), 0, MAX_LABEL_SETS);
         requiredLabels = HostSettings.requireLabels(requiredLabels);
         preferredLabels = List.copyOf(preferredLabels);
         if (preferredLabels.stream().distinct().count() != preferredLabels.size()) {
@@ -43,23 +43,23 @@ public record LabelPolicy(List<Label> requiredLabels, List<Label> preferredLabel
      *
      * @param zone of the client, where it is known
      */
-    public List<List<Label>> wishes(Optional<String> zone) {
-        List<List<Label>> wishes = new ArrayList<>();
+    public List<List<Label>> labelSets(Optional<String> zone) {
+        List<List<Label>> labelSets = new ArrayList<>();
         zone.filter(known -> preferClientZone)
                 .map(known -> new Label(Label.ZONE, known))
-                .ifPresent(label -> add(label, wishes));
-        preferredLabels.forEach(label -> add(label, wishes));
-        wishes.add(requiredLabels);
-        return wishes;
+                .ifPresent(label -> add(label, labelSets));
+        preferredLabels.forEach(label -> add(label, labelSets));
+        labelSets.add(requiredLabels);
+        return labelSets;
     }
 
     /** A preference with a required key is left out: it is either redundant or impossible to meet. */
-    private void add(Label preferred, List<List<Label>> wishes) {
+    private void add(Label preferred, List<List<Label>> labelSets) {
         if (requiredLabels.stream().noneMatch(label -> label.key().equals(preferred.key()))) {
             List<Label> all = new ArrayList<>(requiredLabels);
             all.add(preferred);
             all.sort(Label::compareTo);
-            wishes.add(List.copyOf(all));
+            labelSets.add(List.copyOf(all));
         }
     }
 }

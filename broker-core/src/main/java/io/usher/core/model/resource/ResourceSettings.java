@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param filter who may use it
  * @param routes public routes to its hosts, in order of preference; empty for those of the host or its pool
  * @param labels which hosts may serve it, and which are preferred
- * @param icon its picture; empty for that of its kind
+ * @param icon its icon; empty for the default of its kind
+ * @param blockedTransfers what must not pass between client and session; such a resource opens only in a browser tab
  */
 public record ResourceSettings(
         String displayName,
@@ -35,7 +36,8 @@ public record ResourceSettings(
         Filter filter,
         List<Route> routes,
         LabelPolicy labels,
-        @AddedLater(level = 3) Optional<Icon> icon) {
+        @AddedLater(level = 3) Optional<Icon> icon,
+        @AddedLater(level = 4) List<Transfer> blockedTransfers) {
 
     /** Most pools of one resource. */
     public static final int MAX_POOLS = 16;
@@ -45,6 +47,7 @@ public record ResourceSettings(
         Identifier.requireText("maintenance message", maintenanceMessage, Pool.MAX_DESCRIPTION);
         Identifier.requireText("command line", commandLine, Pool.MAX_DESCRIPTION);
         pools = List.copyOf(pools);
+        blockedTransfers = Transfer.sorted(blockedTransfers);
         routes = Route.requireRoutes(routes);
         Range.require("number of pools", pools.size(), 1, MAX_POOLS);
         if (pools.stream().distinct().count() != pools.size()) {
@@ -74,7 +77,8 @@ public record ResourceSettings(
                 filter,
                 routes,
                 LabelPolicy.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Settings of a resource without a limit, at the top and for every user. */
@@ -96,8 +100,11 @@ public record ResourceSettings(
                 List.of());
     }
 
-    /** The least feature level of a site with these settings. */
+    /** The minimum feature level of a site with these settings. */
     public FeatureLevel needs() {
+        if (!blockedTransfers.isEmpty()) {
+            return FeatureLevel.SECURITY;
+        }
         return icon.isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

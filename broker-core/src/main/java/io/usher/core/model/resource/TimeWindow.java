@@ -75,8 +75,9 @@ public record TimeWindow(String value) {
             int from = minutes(times[0], MINUTES_OF_DAY - 1, value);
             int to = minutes(times[1], MINUTES_OF_DAY, value);
             if (from == to) {
-                throw new IllegalArgumentException("a time window must not end where it begins, found '" + value
-                        + "'; say 00:00-24:00 for the whole day");
+                throw new IllegalArgumentException("a time window must start and end at different times,"
+                        + " found '" + value
+                        + "'; use 00:00-24:00 for the whole day");
             }
             return new Parts(days(words[0], value), from, to, offset(words[2], value));
         }
@@ -113,12 +114,12 @@ public record TimeWindow(String value) {
             return text.charAt(0) == '+' ? minutes : -minutes;
         }
 
-        private static int minutes(String text, int most, String value) {
+        private static int minutes(String text, int max, String value) {
             int colon = text.indexOf(':');
             int hours = colon == 2 ? Digits.number(text.substring(0, 2), 10, 2) : -1;
             int minutes = text.length() == 5 ? Digits.number(text.substring(3), 10, 2) : -1;
             int all = hours * MINUTES_OF_HOUR + minutes;
-            if (hours < 0 || minutes < 0 || minutes >= MINUTES_OF_HOUR || all > most) {
+            if (hours < 0 || minutes < 0 || minutes >= MINUTES_OF_HOUR || all > max) {
                 throw malformed(value);
             }
             return all;

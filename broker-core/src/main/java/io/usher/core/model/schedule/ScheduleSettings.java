@@ -36,7 +36,7 @@ public record ScheduleSettings(
         Identifier.requireText("recurrence", recurrence, MAX_RECURRENCE);
         Identifier.requireText("zone", zone, MAX_ZONE);
         if (once.isPresent() != recurrence.isEmpty()) {
-            throw new IllegalArgumentException("a schedule must start once or recur, found both or neither");
+            throw new IllegalArgumentException("a schedule needs either a start time or a recurrence, not both");
         }
         steps = List.copyOf(steps);
         Range.require("number of steps", steps.size(), 1, MAX_STEPS);

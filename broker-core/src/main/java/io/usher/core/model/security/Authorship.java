@@ -8,7 +8,7 @@ import io.usher.core.model.broker.FeatureLevel;
  * The author and the time of a change.
  *
  * @param at log time
- * @param by authenticated name, with its kind in front, at most {@link Origin#MAX_IDENTITY} characters; empty for
+ * @param by authenticated name, prefixed with its kind, at most {@link Origin#MAX_IDENTITY} characters; empty for
  *     changes by the brokers themselves
  */
 public record Authorship(LogTime at, String by) {

@@ -10,20 +10,20 @@ import io.usher.core.model.Identifier;
  */
 public record DomainAlias(String alias, String domain) {
 
-    /** Most characters of a name, as in DNS. */
+    /** Maximum characters of a name, as in DNS. */
     public static final int MAX_LENGTH = 255;
 
     public DomainAlias {
         if (!alias.isEmpty() && !NameForm.isVisible(alias)) {
-            throw new IllegalArgumentException("the other name of a domain must be empty or show something");
+            throw new IllegalArgumentException("a domain alias must be empty or contain visible characters");
         }
-        alias = NameForm.spelling(require("other name of a domain", alias));
+        alias = NameForm.spelling(require("domain alias", alias));
         domain = NameForm.spelling(require("name of a domain", domain));
         if (!NameForm.isVisible(domain)) {
             throw new IllegalArgumentException("the name of a domain must not be empty");
         }
         if (domain.equals(alias)) {
-            throw new IllegalArgumentException("a domain must not be another name of itself, found '" + domain + "'");
+            throw new IllegalArgumentException("a domain must not be an alias of itself, found '" + domain + "'");
         }
     }
 

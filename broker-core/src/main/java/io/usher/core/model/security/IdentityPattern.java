@@ -30,7 +30,7 @@ public record IdentityPattern(String value) implements Comparable<IdentityPatter
         return matches(name) || new IdentityPattern(NameForm.composed(value)).matches(NameForm.composed(name));
     }
 
-    /** Whether a name, with its kind in front, matches the pattern. Takes time of pattern times name at most. */
+    /** Whether a name, prefixed with its kind, matches the pattern. Runs in O(pattern length * name length). */
     public boolean matches(String name) {
         int inName = 0;
         int inPattern = 0;

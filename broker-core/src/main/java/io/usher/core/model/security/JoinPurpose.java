@@ -9,5 +9,15 @@ public enum JoinPurpose {
     /** Adds gateways. */
     GATEWAY,
     /** Gives one person a certificate. */
-    USER
+    USER;
+
+    /** The organizational unit in the certificates of such holders, as the role table has it. */
+    public String unit() {
+        return switch (this) {
+            case BROKER -> "ou:brokers";
+            case HOST -> "ou:agents";
+            case GATEWAY -> "ou:gateways";
+            case USER -> "ou:users";
+        };
+    }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param settings who may join
  * @param secretSha256 SHA-256 of the secret, in hexadecimal
  * @param created log time
- * @param ends from then on nobody can join with it
+ * @param ends expiry time
  * @param uses how often it was used
  * @param joined who joined with it, the latest {@link #MAX_JOINED}, in order of time
  * @param creator who created it; empty for a broker

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The identity and address of a command's caller, as established by the broker that received it.
  *
- * @param identity authenticated name, with its kind in front
+ * @param identity authenticated name, prefixed with its kind
  * @param roles of the caller at that time, in order
  * @param address network address of the caller; empty where the connection showed none
  * @param broker the broker that received the command

@@ -10,11 +10,11 @@ import java.util.Collection;
  *
  * @param name as the role table has it, such as cn:h1
  * @param unit what the certificates are for, such as ou:agents: a person may have the name of a host
- * @param until certificates of a later time count
+ * @param until certificates issued after this time are valid
  */
 public record RevokedHolder(String name, String unit, LogTime until) {
 
-    /** The site's own authority issues no certificate for longer, so that an older revocation says nothing. */
+    /** The maximum lifetime of a certificate from the site's CA; older revocations can be dropped. */
     private static final Duration LONGEST = Duration.ofDays(91);
 
     public RevokedHolder {
@@ -22,19 +22,33 @@ public record RevokedHolder(String name, String unit, LogTime until) {
         Identifier.requireText("unit", unit, Origin.MAX_IDENTITY);
     }
 
-    boolean isSame(RevokedHolder other) {
+    /** The revocation of a machine or person. */
+    public static RevokedHolder of(JoinPurpose purpose, String commonName, LogTime until) {
+        return new RevokedHolder("cn:" + commonName, purpose.unit(), until);
+    }
+
+    /** Whether both are about the same machine or person. */
+    public boolean isSame(RevokedHolder other) {
         return name.equals(other.name) && unit.equals(other.unit);
     }
 
     boolean isOver(LogTime now) {
-        // A sum would be cut off when a clock is wrong by ages.
+        // A sum would be cut off if a clock is wildly wrong.
         return now.epochMillis() - until.epochMillis() >= LONGEST.toMillis();
     }
 
-    /** Whether a certificate with these names is revoked. Certificates have no fractions of seconds. */
+    /** Whether a certificate with these names is revoked. */
     boolean covers(Collection<String> names, LogTime issued) {
-        return issued.epochMillis() / 1000 <= until.epochMillis() / 1000
-                && names.contains(name)
-                && names.contains(unit);
+        return covers(issued) && names.contains(name) && names.contains(unit);
+    }
+
+    /** Whether a certificate of this holder is revoked. Certificates have no fractions of seconds. */
+    public boolean covers(LogTime issued) {
+        return issued.epochMillis() / 1000 <= until.epochMillis() / 1000;
+    }
+
+    /** The earliest time of issue that is not revoked. */
+    public LogTime firstValid() {
+        return until.plus(Duration.ofMillis(1000 - until.epochMillis() % 1000));
     }
 }

@@ -1,12 +1,14 @@
 package io.usher.core.model.security;
 
+import io.usher.core.model.broker.FeatureLevel;
+
 /** A role of a caller, which decides what it may do. */
 public enum Role {
-    /** Everything except speaking as a host. */
+    /** Everything except acting as a host's agent. */
     ADMIN,
     /** Daily operation of a site: sessions, logons, actions, the primary. */
     OPERATOR,
-    /** Reads everything and changes nothing. */
+    /** Reads everything but the names in the access record, and changes nothing. */
     AUDITOR,
     /** Speaks for one host. */
     AGENT,
@@ -15,5 +17,16 @@ public enum Role {
     /** Requests on behalf of one user. */
     CLIENT,
     /** Signs people in, and has hosts check their passwords and log them on. */
-    PORTAL
+    PORTAL,
+    /** Reads the access record with the names in it, and nothing else. */
+    REPORTER;
+
+    /** The feature level from which brokers know the role. */
+    public FeatureLevel needs() {
+        return switch (this) {
+            case PORTAL -> FeatureLevel.THIRD;
+            case REPORTER -> FeatureLevel.LAUNCHES;
+            case ADMIN, OPERATOR, AUDITOR, AGENT, GATEWAY, CLIENT -> FeatureLevel.FIRST;
+        };
+    }
 }

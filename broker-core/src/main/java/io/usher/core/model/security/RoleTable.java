@@ -13,11 +13,17 @@ import java.util.Set;
  *
  * @param grants in order of identity and role, each once
  * @param revoked those whose certificates give them no role, in order of time
+ * @param strict whether the site is strict: a machine then gets no role of people by its common name
  */
-public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked) {
+public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boolean strict) {
 
     /** No roles. */
-    public static final RoleTable EMPTY = new RoleTable(List.of(), List.of());
+    public static final RoleTable EMPTY = new RoleTable(List.of(), List.of(), false);
+
+    private static final List<Role> OF_PEOPLE = List.of(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.CLIENT);
+
+    private static final List<String> UNITS_OF_MACHINES =
+            List.of(JoinPurpose.BROKER.unit(), JoinPurpose.HOST.unit(), JoinPurpose.GATEWAY.unit());
 
     public RoleTable {
         grants = grants.stream().sorted(RoleGrant.ORDER).toList();
@@ -39,43 +45,75 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked) {
     /**
      * The roles of a caller.
      *
-     * @param names all authenticated names of the caller, each with its kind in front
+     * @param names all authenticated names of the caller, each prefixed with its kind
      */
     public Set<Role> rolesOf(Collection<String> names) {
         Set<Role> roles = EnumSet.noneOf(Role.class);
+        Collection<String> personal = personalNames(names);
         for (RoleGrant grant : grants) {
-            if (!roles.contains(grant.role()) && names.stream().anyMatch(grant.identity()::covers)) {
+            Collection<String> counting = OF_PEOPLE.contains(grant.role()) ? personal : names;
+            if (!roles.contains(grant.role()) && counting.stream().anyMatch(grant.identity()::covers)) {
                 roles.add(grant.role());
             }
         }
         return roles;
     }
 
+    /** The names by which a caller gets roles of people. Whoever has a join token chooses the name of a machine. */
+    public Collection<String> personalNames(Collection<String> names) {
+        return strict && UNITS_OF_MACHINES.stream().anyMatch(names::contains)
+                ? names.stream().filter(name -> !name.startsWith("cn:")).toList()
+                : names;
+    }
+
+    /** The table for a site that is strict or not; the same one if nothing changes. */
+    public RoleTable withStrict(boolean isStrict) {
+        return isStrict == strict ? this : new RoleTable(grants, revoked, isStrict);
+    }
+
     /** The table with one more entry. */
     public RoleTable with(RoleGrant grant) {
         List<RoleGrant> more = new ArrayList<>(grants);
         more.add(grant);
-        return new RoleTable(more, revoked);
+        return new RoleTable(more, revoked, strict);
     }
 
     /** The table without an entry. */
     public RoleTable without(RoleGrant grant) {
         return new RoleTable(
-                grants.stream().filter(other -> !other.equals(grant)).toList(), revoked);
+                grants.stream().filter(other -> !other.equals(grant)).toList(), revoked, strict);
     }
 
-    /** The table with one more holder of revoked certificates, and without those whose certificates are all over. */
+    /**
+     * The table with one more holder of revoked certificates, and without those whose certificates have all expired.
+     */
     public RoleTable revoking(RevokedHolder holder) {
         List<RevokedHolder> all = new ArrayList<>(revoked);
         all.removeIf(other -> other.isSame(holder) || other.isOver(holder.until()));
         all.add(holder);
-        return new RoleTable(grants, all);
+        return new RoleTable(grants, all, strict);
     }
 
     /**
-     * Whether a certificate of the site's own authority was revoked.
+     * The same, but while the table has room it forgets nobody: a wrong log time must not end a revocation before the
+     * certificates have expired.
      *
-     * @param names all names in it, each with its kind in front
+     * @param room up to how many holders are kept
+     */
+    public RoleTable revoking(RevokedHolder holder, int room) {
+        if (revoked.size() >= room) {
+            return revoking(holder);
+        }
+        List<RevokedHolder> all = new ArrayList<>(revoked);
+        all.removeIf(holder::isSame);
+        all.add(holder);
+        return new RoleTable(grants, all, strict);
+    }
+
+    /**
+     * Whether a certificate of the site's CA was revoked.
+     *
+     * @param names all names in it, each prefixed with its kind
      * @param issued when it was issued
      */
     public boolean isRevoked(Collection<String> names, LogTime issued) {

@@ -1,6 +1,9 @@
 package io.usher.core.model.security;
 
+import io.usher.core.model.AddedLater;
+import io.usher.core.model.host.HostId;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -8,8 +11,11 @@ import java.util.regex.Pattern;
  *
  * @param groups within the bounds of a request for a session
  * @param salt chosen by the portal, in hexadecimal; may be empty
- * @param callerNames for {@link SignInMethod#CALLER}: the caller's authenticated names, each with its kind in front
- * @param certificates the chain that the caller showed, each in DER and base64, so that a revocation ends the sign-in
+ * @param callerNames for {@link SignInMethod#CALLER}: the caller's authenticated names, each prefixed with its kind
+ * @param certificates the chain that the caller presented, each in DER and base64, so that a revocation ends the
+ *     sign-in
+ * @param host for {@link SignInMethod#HOST_ACCOUNT}: the host that accepted the password; empty if the portal is too
+ *     old to say
  */
 public record SignInClaims(
         UserName user,
@@ -17,7 +23,8 @@ public record SignInClaims(
         SignInMethod method,
         String salt,
         List<String> callerNames,
-        List<String> certificates) {
+        List<String> certificates,
+        @AddedLater(level = 4) Optional<HostId> host) {
 
     private static final Pattern SALT = Pattern.compile("([0-9a-f]{32})?");
 
@@ -29,7 +36,27 @@ public record SignInClaims(
             throw new IllegalArgumentException("a salt must have 16 bytes or none");
         }
         if (callerNames.isEmpty() == (method == SignInMethod.CALLER)) {
-            throw new IllegalArgumentException("only the sign-in of a caller has the caller's names, and it must");
+            throw new IllegalArgumentException(
+                    "caller names are required for a caller sign-in and not allowed otherwise");
         }
+        if (host.isPresent() && method != SignInMethod.HOST_ACCOUNT) {
+            throw new IllegalArgumentException("only a sign-in with a host account has a host");
+        }
+    }
+
+    /** Claims for which no host vouches. */
+    public SignInClaims(
+            UserName user,
+            List<GroupName> groups,
+            SignInMethod method,
+            String salt,
+            List<String> callerNames,
+            List<String> certificates) {
+        this(user, groups, method, salt, callerNames, certificates, Optional.empty());
+    }
+
+    /** The same person with other groups. */
+    public SignInClaims withGroups(List<GroupName> present) {
+        return new SignInClaims(user, present, method, salt, callerNames, certificates, host);
     }
 }

@@ -27,17 +27,17 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
         domainAliases = List.copyOf(domainAliases);
         Range.require("number of domain aliases", domainAliases.size(), 0, MAX_ALIASES);
         if (!domainsKept && !domainAliases.isEmpty()) {
-            throw new IllegalArgumentException("domains have other names only where they are kept, found "
-                    + domainAliases.size() + " and domains that are dropped");
+            throw new IllegalArgumentException("domain aliases require that domains are kept, found "
+                    + domainAliases.size() + " while domains are dropped");
         }
         List<String> names = domainAliases.stream().map(DomainAlias::alias).toList();
         if (names.stream().distinct().count() != names.size()) {
-            throw new IllegalArgumentException("each other name of a domain must stand once, found one twice");
+            throw new IllegalArgumentException("domain aliases must not contain duplicates");
         }
         for (DomainAlias alias : domainAliases) {
             if (names.contains(alias.domain())) {
-                throw new IllegalArgumentException("the name of a domain must not be the other name of one, found '"
-                        + alias.domain() + "' as both");
+                throw new IllegalArgumentException(
+                        "a name must not be both a domain and an alias, found '" + alias.domain() + "' as both");
             }
         }
     }
@@ -78,16 +78,16 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
         if (!domainsKept) {
             return user;
         }
-        String told = domainOf(name);
+        String given = domainOf(name);
         String domain = domainAliases.stream()
-                .filter(alias -> alias.alias().equals(told))
+                .filter(alias -> alias.alias().equals(given))
                 .findFirst()
                 .map(DomainAlias::domain)
-                .orElse(told);
+                .orElse(given);
         return domain.isEmpty() ? user : user + '@' + domain;
     }
 
-    /** Where the domain begins in {@code vera@corp.example}, also after a second one; below 0 for none. */
+    /** The index at which the domain begins in {@code vera@corp.example}, even with a second '@'; negative for none. */
     private static int atOf(String name) {
         int at = name.indexOf('@', slashOf(name) + 2);
         return at < name.length() - 1 ? at : -1;

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A fact about a user that the site keeps for a while. */
-public sealed interface UserRecord permits SignIn, KnownGroups {
+public sealed interface UserRecord permits SignIn, KnownGroups, KnownBrowser, LinkedAccount {
 
     /** Position of the command that recorded it. */
     LogPosition id();
 
     UserName user();
 
-    /** From then on it does not count. Records of one kind end in the order of their ids. */
+    /** The expiry time. Records of one kind expire roughly in the order of their ids. */
     LogTime ends();
 
     /** An estimate of the memory that it takes, the same on every broker. */

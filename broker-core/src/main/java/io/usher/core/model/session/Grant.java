@@ -36,7 +36,7 @@ public record Grant(
         boolean prelaunched,
         @AddedLater(level = 3) List<OpenTicket> earlier) {
 
-    /** Most earlier tickets of a session that stay valid; of more, the oldest are void. */
+    /** Maximum earlier tickets of a session that stay valid; of more, the oldest are void. */
     public static final int MAX_EARLIER = 8;
 
     public Grant {

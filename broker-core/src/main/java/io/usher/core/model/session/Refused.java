@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record Refused(String reason, ClientInfo client, List<GroupName> groups, int furtherGroups) {
 
-    /** Most characters of groups that are kept, since thousands of refusals are kept. */
+    /** Maximum characters of groups that are kept, since thousands of refusals are kept. */
     public static final int MAX_GROUPS_LENGTH = 1_024;
 
     private static final int MAX_REASON = 64;
@@ -29,17 +29,17 @@ public record Refused(String reason, ClientInfo client, List<GroupName> groups, 
     }
 
     /** Keeps as many of the groups as allowed. */
-    public static Refused of(String reason, ClientInfo client, List<GroupName> told) {
+    public static Refused of(String reason, ClientInfo client, List<GroupName> reportedGroups) {
         List<GroupName> kept = new ArrayList<>();
         int length = 0;
-        for (GroupName group : told) {
+        for (GroupName group : reportedGroups) {
             length += group.value().length();
             if (length > MAX_GROUPS_LENGTH) {
                 break;
             }
             kept.add(group);
         }
-        return new Refused(reason, client, kept, told.size() - kept.size());
+        return new Refused(reason, client, kept, reportedGroups.size() - kept.size());
     }
 
     private static int length(List<GroupName> groups) {

@@ -9,7 +9,7 @@ import io.usher.core.model.host.EffectiveHostPolicy;
  * @param sessions seats taken, divided by those that the host can fill where ratios are compared
  * @param memory memory used, seats in flight included, divided by memory present
  * @param cpu processor share used, seats in flight included
- * @param custom sum of the counters of the administrator's own, seats in flight included
+ * @param custom sum of the custom counters, seats in flight included
  * @param weight of the host, by which the sum is divided; 100 where the method ignores weights
  */
 public record ScoreTerms(long sessions, long memory, long cpu, long custom, int weight) {
@@ -25,8 +25,8 @@ public record ScoreTerms(long sessions, long memory, long cpu, long custom, int 
     }
 
     /**
-     * The sum divided by the weight, in millionths at usual weight, rounded down. Still, no two hosts become equal
-     * whose sessions over weight differ: two such fractions differ by 1/10000² at least, which is one step of the
+     * The sum divided by the weight, in millionths at the default weight, rounded down. Still, no two hosts become
+     * equal whose sessions over weight differ: two such fractions differ by 1/10000² at least, which is one step of the
      * total.
      */
     public long total() {

@@ -3,6 +3,7 @@ package io.usher.core.model.session;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.ResourceId;
@@ -149,6 +150,11 @@ public record Session(
         return new Session(created, assignment, newStatus, position, launches);
     }
 
+    /** The session has ended for the site, and its host has yet to receive the order. */
+    public Session endedUnconfirmed(EndReason reason, LogTime now, LogPosition position) {
+        return with(status.ended(reason, now).withAction(new SessionAction(ActionKind.LOG_OFF, position)), position);
+    }
+
     /** The session with other launches, and without the further resources that they no longer hold. */
     public Session with(TrackedLaunches newLaunches, LogPosition position) {
         List<ResourceId> further =
@@ -156,7 +162,7 @@ public record Session(
         Session pruned = further.equals(furtherResources())
                 ? this
                 : with(new SessionSubject(user(), resource(), client(), further), position);
-        // Saves the memory where they say nothing that the session does not say itself.
+        // Drops the launches to save memory if they add nothing to the session's own fields.
         boolean isRedundant = newLaunches.isWithoutHelper()
                 && newLaunches.tickets().isEmpty()
                 && newLaunches.admitted().isEmpty()

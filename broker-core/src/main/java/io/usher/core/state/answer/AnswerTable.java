@@ -3,7 +3,7 @@ package io.usher.core.state.answer;
 import io.usher.core.command.Answer.Granted;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
-import io.usher.core.state.digest.TextHash;
+import io.usher.core.state.encoding.TextHash;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;

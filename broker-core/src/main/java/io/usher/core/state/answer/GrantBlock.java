@@ -30,7 +30,7 @@ final class GrantBlock implements AnswerBlock {
     private static final int BYTES = 1 << 16;
 
     /** Separator of texts, none of which may contain control characters. */
-    private static final int USUAL_LENGTH = 128;
+    private static final int TYPICAL_LENGTH = 128;
 
     private static final String END = "\n";
 
@@ -54,7 +54,7 @@ final class GrantBlock implements AnswerBlock {
      * value.
      */
     static byte[] texts(RequestId request, Granted granted) {
-        StringBuilder texts = new StringBuilder(USUAL_LENGTH)
+        StringBuilder texts = new StringBuilder(TYPICAL_LENGTH)
                 .append(request.value())
                 .append(END)
                 .append(granted.user().value())

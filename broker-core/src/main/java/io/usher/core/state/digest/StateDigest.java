@@ -3,6 +3,7 @@ package io.usher.core.state.digest;
 import io.usher.core.command.Command;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.StateImage;
+import io.usher.core.state.encoding.CanonicalEncoder;
 import java.util.HexFormat;
 
 /** Fingerprints that are equal on every broker, whatever its JVM, locale or time zone. Not thread-safe. */

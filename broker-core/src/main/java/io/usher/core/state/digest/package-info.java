@@ -1,4 +1,4 @@
-/** Fingerprints and texts of records that are the same on every broker. */
+/** Fingerprints of the state and of requests, which are the same on every broker. */
 @NullMarked
 package io.usher.core.state.digest;
 

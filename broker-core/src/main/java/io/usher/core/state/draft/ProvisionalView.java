@@ -19,10 +19,13 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
+import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
@@ -32,7 +35,11 @@ import io.usher.core.state.AuditWriter;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.NotificationView;
 import io.usher.core.state.SecurityView;
+import io.usher.core.state.State;
 import io.usher.core.state.StateImage;
+import io.usher.core.state.factor.FactorView;
+import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,8 +51,9 @@ import java.util.Optional;
  * The state as it would be after some changes of settings, which are written nowhere. What follows from settings for
  * sessions and rankings is as before: no decision about settings asks for it.
  */
-final class ProvisionalView extends ForwardingView implements Draft {
+final class ProvisionalView implements Draft {
 
+    private final BrokerView before;
     private Optional<Site> site;
     private RoleTable roles;
     private final DraftTable<PoolId, Pool> pools;
@@ -60,7 +68,7 @@ final class ProvisionalView extends ForwardingView implements Draft {
     private int changes;
 
     ProvisionalView(BrokerView before) {
-        super(before);
+        this.before = before;
         site = before.site();
         roles = before.roles();
         pools = new DraftTable<>(before::pools, before::pool, Pool::id);
@@ -139,6 +147,11 @@ final class ProvisionalView extends ForwardingView implements Draft {
         } else if (event instanceof Event.QueueLeft e) {
             waiting.remove(e.entry().id());
         }
+    }
+
+    @Override
+    public State stored() {
+        return before.stored();
     }
 
     @Override
@@ -253,6 +266,16 @@ final class ProvisionalView extends ForwardingView implements Draft {
         }
 
         @Override
+        public Rotations rotations() {
+            return before.rotations();
+        }
+
+        @Override
+        public Enrollments enrollments() {
+            return before.enrollments();
+        }
+
+        @Override
         public Optional<SignIn> signIn(String tokenSha256) {
             return before.signIn(tokenSha256);
         }
@@ -263,8 +286,33 @@ final class ProvisionalView extends ForwardingView implements Draft {
         }
 
         @Override
+        public FactorView secondFactors() {
+            return before.secondFactors();
+        }
+
+        @Override
+        public UserRecords<KnownBrowser> knownBrowsers() {
+            return before.knownBrowsers();
+        }
+
+        @Override
+        public UserRecords<LinkedAccount> linkedAccounts() {
+            return before.linkedAccounts();
+        }
+
+        @Override
         public UserRecords<KnownGroups> knownGroups() {
             return before.knownGroups();
+        }
+
+        @Override
+        public Collection<AcmeChallenge> acmeChallenges() {
+            return before.acmeChallenges();
+        }
+
+        @Override
+        public Optional<AcmeChallenge> acmeChallenge(String name) {
+            return before.acmeChallenge(name);
         }
 
         @Override

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * Keys by due time, in order of time and then of key. All keys of one log entry have the same time and share one node
- * of the tree, so that a storm of logons costs a node for each entry and not for each user.
+ * of the tree, so that a logon storm costs a node for each entry and not for each user.
  *
  * @param <T> a time or a position in the log
  * @param <K> the key; each has at most one entry for the same time

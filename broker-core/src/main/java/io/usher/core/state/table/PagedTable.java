@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class PagedTable<K extends Comparable<? super K>, R> {
 
-    /** Most rows of a page: an insertion may have to move as many. */
+    /** Maximum rows of a page: an insertion may have to move as many. */
     private static final int PAGE = 512;
 
     private final Function<R, K> key;
@@ -56,7 +56,10 @@ public final class PagedTable<K extends Comparable<? super K>, R> {
                 return size;
             }
 
-            /** Page by page: a snapshot stops the broker for this copy, and too rarely for a loop to be compiled. */
+            /**
+             * Copies whole pages: a snapshot pauses the broker for this, and runs too rarely for the JIT to compile a
+             * loop.
+             */
             @Override
             public Object[] toArray() {
                 Object[] rows = new Object[size];

@@ -66,7 +66,8 @@ public final class UsageTable {
     }
 
     /**
-     * To be called when all events of a command are written, so that a seat that changes hands is no peak.
+     * To be called when all events of a command are written, so that a seat passing between users does not count as a
+     * peak.
      *
      * @param isKept whether the site keeps a history
      */

@@ -5,7 +5,7 @@ import io.usher.core.model.security.UserRecord;
 import java.util.Collection;
 import java.util.List;
 
-/** Queries on a table of facts about users. It may hold records that are over. */
+/** Queries on a table of facts about users. It may contain expired records. */
 public interface UserRecords<R extends UserRecord> {
 
     /** Live view of all, the oldest first. */

@@ -7,6 +7,7 @@ import io.usher.core.model.security.UserRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,6 +33,17 @@ public final class UserTable<R extends UserRecord> implements UserRecords<R> {
         rows.put(row);
         index(row);
         bytes += row.bytes();
+    }
+
+    /** Replaces a row that is present with one of the same id and user. */
+    public void replace(R row) {
+        List<R> own = Objects.requireNonNull(byUser.get(names.user(row.user())));
+        for (int i = 0; i < own.size(); i++) {
+            if (own.get(i).id().equals(row.id())) {
+                bytes += row.bytes() - own.set(i, row).bytes();
+            }
+        }
+        rows.put(row);
     }
 
     private void index(R row) {

@@ -1,4 +1,4 @@
-/** Tables and indexes that keep many rows in few objects. */
+/** Tables and indexes for very many rows. */
 @NullMarked
 package io.usher.core.state.table;
 

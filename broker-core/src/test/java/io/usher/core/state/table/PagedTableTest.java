@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** However rows come and go, the table finds and lists them as a tree would. */
@@ -48,6 +49,7 @@ class PagedTableTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsRowsThatComeFromTheLastToTheFirst() {
         for (int key = 0; key < 1_024; key++) {
             put(key);

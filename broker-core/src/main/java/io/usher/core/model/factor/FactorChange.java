@@ -1,0 +1,13 @@
+package io.usher.core.model.factor;
+
+/** What happened to the second factors of a user. */
+public enum FactorChange {
+    /** The user added one. */
+    ENROLLED,
+    /** The user showed one. */
+    USED,
+    /** A code or a passkey was wrong, or had been used before. */
+    REFUSED,
+    /** The help desk removed all of them. */
+    RESET
+}

@@ -1,0 +1,63 @@
+package io.usher.core.model.factor;
+
+import io.usher.core.model.AddressRange;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.Range;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the site asks for beside the first factor.
+ *
+ * @param enrollUntil the end of enrollment at first use; empty for none
+ * @param exemptNetworks clients there need no second factor
+ * @param providerClaims {@code acr=VALUE} or {@code amr=VALUE}: each shows that an OpenID Connect provider has checked
+ *     a second factor
+ */
+public record SecondFactorPolicy(
+        boolean required,
+        Optional<LogTime> enrollUntil,
+        List<AddressRange> exemptNetworks,
+        List<String> providerClaims) {
+
+    public static final SecondFactorPolicy OFF = new SecondFactorPolicy(false, Optional.empty(), List.of(), List.of());
+
+    private static final int MAX_ENTRIES = 64;
+
+    public SecondFactorPolicy {
+        exemptNetworks = requireNetworks(exemptNetworks);
+        providerClaims = requireClaims(providerClaims);
+    }
+
+    /** Returns valid exempt networks, and throws for any others. */
+    public static List<AddressRange> requireNetworks(List<AddressRange> networks) {
+        Range.require("number of exempt networks", networks.size(), 0, MAX_ENTRIES);
+        return List.copyOf(networks);
+    }
+
+    /** Returns valid claims of a provider, and throws for any others. */
+    public static List<String> requireClaims(List<String> claims) {
+        Range.require("number of claims", claims.size(), 0, MAX_ENTRIES);
+        if (!claims.stream().allMatch(claim -> claim.matches("(acr|amr)=[!-~]{1,200}"))) {
+            throw new IllegalArgumentException("a claim must look like acr=VALUE or amr=VALUE");
+        }
+        return List.copyOf(claims);
+    }
+
+    public boolean exempts(String address) {
+        return exemptNetworks.stream().anyMatch(network -> network.contains(address));
+    }
+
+    /** The first of a provider's claims that shows a second factor. */
+    public Optional<String> acceptedOf(List<String> claims) {
+        return claims.stream().filter(providerClaims::contains).findFirst();
+    }
+
+    public boolean accepts(FactorProof proof) {
+        return switch (proof.kind()) {
+            case TOTP, PASSKEY -> true;
+            case NETWORK -> exempts(proof.evidence());
+            case PROVIDER -> providerClaims.contains(proof.evidence());
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package io.usher.core.placement;
+
+import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.session.CandidateVerdict;
+import io.usher.core.model.session.ScoreTerms;
+import io.usher.core.model.session.Verdict;
+
+/** Evaluates a host of a pool: filter, then score. */
+public final class HostEvaluation {
+
+    private HostEvaluation() {}
+
+    /** The host's verdict, with its score when it may take a session. */
+    public static CandidateVerdict of(Candidate candidate, PoolSettings settings) {
+        Verdict verdict = filter(candidate, settings.dedication().isOn());
+        if (!verdict.isPlaceable()) {
+            return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
+        }
+        PlacementMethod method = PlacementMethod.of(settings.method());
+        ScoreTerms terms = method.terms(candidate, settings);
+        return new CandidateVerdict(candidate.id(), verdict, method.score(terms), terms);
+    }
+
+    /** The verdict on a host for its own user or device. */
+    public static Verdict ofOwn(Candidate candidate) {
+        return filter(candidate, false);
+    }
+
+    /** The first reason that applies is reported. */
+    private static Verdict filter(Candidate candidate, boolean isDedicated) {
+        if (!candidate.host().isUp()) {
+            return Verdict.LOST;
+        }
+        LogonControl control = candidate.host().settings().logonControl();
+        if (control == LogonControl.DISABLED) {
+            return Verdict.DISABLED;
+        }
+        if (control == LogonControl.DRAIN || control == LogonControl.DRAIN_UNTIL_RESTART) {
+            return Verdict.DRAINING;
+        }
+        if (isDedicated && (candidate.bound() || candidate.taken() > 0)) {
+            return candidate.bound() ? Verdict.BOUND : Verdict.OCCUPIED;
+        }
+        if (candidate.taken() >= candidate.maxSessions()) {
+            return Verdict.FULL;
+        }
+        int limit = candidate.policy().pendingLogonLimit().value();
+        if (limit > 0 && candidate.pending() >= limit) {
+            return Verdict.LOGONS_PENDING;
+        }
+        return candidate.host().status().failures().areDemoting() ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+    }
+}

@@ -1,0 +1,201 @@
+package io.usher.node.agent;
+
+import io.usher.core.command.ReportInventory;
+import io.usher.core.model.session.Fence;
+import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectResponse;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Decides when to send the brokers an inventory of the sessions on the host: after a registration, when something
+ * changed, when a broker asks, and at regular intervals. One inventory is in flight at a time, and none is sent while a
+ * ticket redemption is unanswered. Orders are executed for one answer at a time. Used by the loop alone.
+ */
+final class Inventories {
+    // A session takes time to end. Asking for the same orders repeatedly would only fill the log.
+    private static final Duration AFTER_ORDERS = Duration.ofMillis(250);
+    private static final Duration AFTER_FAILED_ORDERS = Duration.ofSeconds(1);
+    /** Longest time until the agent asks again for orders that have had no visible effect. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+    private final Presence presence;
+    private final Redemptions redemptions;
+    private final Orders orders;
+    private final Wiring wiring;
+    private Optional<Sent> inFlight = Optional.empty();
+    private List<ConnectRequest.InventoryEntry> lastReported = List.of();
+    private Optional<Duration> reportedAt = Optional.empty();
+    private String ordersDone = "";
+    private boolean isDue = true;
+    private Duration notBefore = Duration.ZERO;
+    private List<ConnectResponse.Order> standing = List.of();
+    private Duration pause = AFTER_ORDERS;
+    private Optional<Duration> askAgainAt = Optional.empty();
+    private boolean isTaken;
+    private boolean isCarryingOut;
+
+    /** Results of orders that the brokers have not received yet, by order. */
+    private final Map<String, ConnectRequest.ActionReport> reports = new LinkedHashMap<>();
+
+    /**
+     * An inventory in progress.
+     *
+     * @param takesOrders whether it reports the results of all earlier orders. The answer of brokers to one that does
+     *     not may include orders that have been tried meanwhile, and that they withdraw when they hear of it
+     */
+    private record Sent(
+            long epoch,
+            List<ConnectRequest.InventoryEntry> entries,
+            List<ConnectRequest.ActionReport> reports,
+            boolean takesOrders) {}
+
+    /**
+     * Connects the inventories with the rest of the agent.
+     *
+     * @param interval longest time between two
+     * @param entries lists the sessions
+     * @param nextEpoch numbers the agent's messages
+     * @param send sends to the broker, if there is one
+     * @param carriedOut is told, off the loop, whether all orders of an answer were carried out
+     */
+    record Wiring(
+            Duration interval,
+            Supplier<List<ConnectRequest.InventoryEntry>> entries,
+            LongSupplier nextEpoch,
+            Consumer<ConnectRequest> send,
+            Consumer<OrdersDone> carriedOut) {}
+
+    /**
+     * Orders of one answer have been tried.
+     *
+     * @param asOf what to report once all are done
+     * @param carried their results
+     */
+    record OrdersDone(String asOf, Orders.Carried carried) {}
+
+    Inventories(Presence presence, Redemptions redemptions, Orders orders, Wiring wiring) {
+        this.presence = presence;
+        this.redemptions = redemptions;
+        this.orders = orders;
+        this.wiring = wiring;
+    }
+
+    /** Starts a new stream: messages in progress may be lost. */
+    void startOver() {
+        inFlight = Optional.empty();
+        isDue = true;
+    }
+
+    /** Starts a new registration: its orders are counted from the beginning, and it has sent no inventory yet. */
+    void registeredAnew() {
+        ordersDone = "";
+        standing = List.of();
+        isTaken = false;
+    }
+
+    /** Whether brokers have accepted an inventory of the present registration. */
+    boolean isTaken() {
+        return isTaken;
+    }
+
+    void due() {
+        isDue = true;
+    }
+
+    /** Sends an inventory if it is time for one. */
+    void sendIfDue(Duration now) {
+        redemptions.takeUnserved().forEach(this::unserved);
+        boolean mustWait = inFlight.isPresent() || redemptions.isAnyPending() || now.compareTo(notBefore) < 0;
+        if (mustWait || !presence.isKnown() || presence.isAnyUnnamed()) {
+            return;
+        }
+        List<ConnectRequest.InventoryEntry> entries = wiring.entries().get();
+        boolean isOld = reportedAt
+                .map(at -> now.minus(at).compareTo(wiring.interval()) >= 0)
+                .orElse(true);
+        boolean asksAgain = askAgainAt.filter(at -> now.compareTo(at) >= 0).isPresent();
+        if (!isDue && !asksAgain && !isOld && entries.equals(lastReported)) {
+            return;
+        }
+        isDue = false;
+        askAgainAt = Optional.empty();
+        reportedAt = Optional.of(now);
+        long epoch = wiring.nextEpoch().getAsLong();
+        List<ConnectRequest.ActionReport> results =
+                reports.values().stream().limit(ReportInventory.MAX_ENTRIES).toList();
+        inFlight = Optional.of(new Sent(epoch, entries, results, !isCarryingOut));
+        wiring.send()
+                .accept(ConnectRequest.newBuilder()
+                        .setInventory(ConnectRequest.Inventory.newBuilder()
+                                .setEpoch(epoch)
+                                .setOrdersDone(ordersDone)
+                                .addAllEntries(entries)
+                                .addAllReports(results))
+                        .build());
+    }
+
+    /** The brokers are told at once, so that the next attempt of the user ends at another host. */
+    private void unserved(Fence assignment, String why) {
+        String id = assignment.position().toString();
+        reports.put(
+                id,
+                ConnectRequest.ActionReport.newBuilder()
+                        .setOrderId(id)
+                        .setFailure(why)
+                        .build());
+        isDue = true;
+    }
+
+    void answered(ConnectResponse.InventoryTaken taken) {
+        if (inFlight.filter(sent -> sent.epoch() == taken.getEpoch()).isEmpty()) {
+            return;
+        }
+        boolean takesOrders = inFlight.get().takesOrders();
+        lastReported = inFlight.get().entries();
+        inFlight.get().reports().forEach(report -> reports.remove(report.getOrderId(), report));
+        inFlight = Optional.empty();
+        isTaken = true;
+        taken.getBindingsList()
+                .forEach(binding -> presence.bind(binding.getKey(), AgentResourceNames.session(binding.getSession())));
+        if (!taken.getOrdersList().equals(standing)) {
+            standing = taken.getOrdersList();
+            pause = AFTER_ORDERS;
+        }
+        if (!takesOrders) {
+            isDue |= !isCarryingOut; // Orders were tried meanwhile: without this, new ones would be fetched late.
+            return; // Orders that are still valid are sent again when the present ones have been tried.
+        }
+        if (taken.getOrdersCount() == 0) {
+            ordersDone = taken.getAsOf();
+            return;
+        }
+        orders.carryOut(
+                taken.getOrdersList(), carried -> wiring.carriedOut().accept(new OrdersDone(taken.getAsOf(), carried)));
+        isCarryingOut = true;
+    }
+
+    /**
+     * Orders were tried: the next inventory reports their results, but not before they can be seen. Ending a session
+     * may wait for its user, so the same orders are asked for less and less often.
+     */
+    void carriedOut(OrdersDone done, Duration now) {
+        isCarryingOut = false;
+        orders.tried(done.carried());
+        boolean all = done.carried().all();
+        if (all) {
+            ordersDone = done.asOf();
+        }
+        done.carried().reports().forEach(report -> reports.put(report.getOrderId(), report));
+        notBefore = now.plus(all ? AFTER_ORDERS : AFTER_FAILED_ORDERS);
+        askAgainAt = Optional.of(now.plus(pause));
+        Duration longer = pause.multipliedBy(2);
+        pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+    }
+}

@@ -1,0 +1,221 @@
+package io.usher.node.agent;
+
+import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.security.NameForm;
+import io.usher.core.model.session.Fence;
+import io.usher.node.agent.session.HostConnection;
+import io.usher.node.agent.session.ObservedSession;
+import io.usher.node.ticket.Fingerprint;
+import io.usher.node.ticket.Ticket;
+import io.usher.proto.v1.ConnectResponse.RedeemResult;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * On a strict site, keeps a client from logging on as another user than its ticket's. The logon is inside TLS, so the
+ * check comes after it: a client that has reached the desktop of another user is disconnected, and a new desktop whose
+ * owner had no ticket is ended. An existing desktop stays, since it may hold unsaved work. Used by the loop alone.
+ */
+final class OwnerCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnerCheck.class);
+    /** A desktop appears within this time after its client has left, even on a busy host. */
+    private static final Duration REMEMBERED = Duration.ofMinutes(1);
+    /** For xrdp to connect a client to its new desktop. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Host host;
+    private final Map<Fence, Visit> visits = new HashMap<>();
+    /** When each desktop that has to be ended was first seen, by its key. */
+    private final Map<String, Duration> uninvited = new HashMap<>();
+
+    private List<ObservedSession> desktops = List.of();
+    /** As the latest answer said, so that it also holds for users who are admitted while no broker answers. */
+    private boolean isStrict;
+
+    /** What the check needs of the rest of the agent. No method blocks. */
+    interface Host {
+        NameForm names();
+
+        /** Ends a session by force. */
+        void reset(String key);
+
+        /** The client of a ticket has logged on as the ticket's user, or that cannot be checked. */
+        void confirmed(Ticket ticket);
+
+        /** The client of a ticket has left without that. */
+        void abandoned(Ticket ticket);
+    }
+
+    /** The use of one ticket. */
+    private static final class Visit {
+        private final Ticket ticket;
+        private final Duration admitted;
+        private Duration lastSeen;
+        private Optional<RedeemResult> answer = Optional.empty();
+        private Optional<Client> client = Optional.empty();
+        private boolean isConfirmed;
+        private boolean hasHadDesktop;
+
+        Visit(Ticket ticket, Duration now) {
+            this.ticket = ticket;
+            this.admitted = now;
+            this.lastSeen = now;
+        }
+    }
+
+    private record Client(HostConnection connection, Runnable close) {}
+
+    OwnerCheck(Host host) {
+        this.host = host;
+    }
+
+    /** Takes the brokers' answer to a ticket, and returns whether its client has yet to prove to be the user. */
+    boolean admitted(Ticket ticket, RedeemResult result, Duration now) {
+        isStrict = result.getCheckOwner();
+        Visit visit = visit(ticket, now);
+        visit.answer = Optional.of(result);
+        return isOpen(visit);
+    }
+
+    /** Follows a client that the agent has connected to the session host. */
+    void reached(Ticket ticket, HostConnection connection, Runnable close, Duration now) {
+        visit(ticket, now).client = Optional.of(new Client(connection, close));
+    }
+
+    private Visit visit(Ticket ticket, Duration now) {
+        return visits.computeIfAbsent(ticket.fence(), first -> new Visit(ticket, now));
+    }
+
+    void left(Fence ticket, Duration now) {
+        Visit visit = visits.get(ticket);
+        if (visit != null) {
+            visit.client = Optional.empty();
+            visit.lastSeen = now;
+        }
+    }
+
+    /** Takes a new list of sessions. */
+    void observed(List<ObservedSession> sessions, Duration now) {
+        Set<String> known = keys(desktops);
+        desktops = sessions;
+        uninvited.keySet().retainAll(keys(sessions));
+        for (ObservedSession desktop : sessions) {
+            if (!known.contains(desktop.key()) && isUninvited(desktop)) {
+                uninvited.put(desktop.key(), now);
+            }
+            if (isDue(desktop, now)) {
+                LOG.warn("ending the new session key={}: its user={} had no ticket", desktop.key(), desktop.user());
+                uninvited.remove(desktop.key());
+                host.reset(desktop.key());
+            }
+        }
+        visits.values().stream()
+                .filter(visit -> !visit.hasHadDesktop)
+                .forEach(visit -> visit.hasHadDesktop = sessions.stream().anyMatch(desktop -> isFor(visit, desktop)));
+        List<Visit> over = visits.values().stream()
+                .filter(visit ->
+                        visit.client.isEmpty() && now.minus(visit.lastSeen).compareTo(REMEMBERED) > 0)
+                .toList();
+        over.forEach(visit -> visits.remove(visit.ticket.fence()));
+        over.stream().filter(visit -> !visit.isConfirmed).forEach(visit -> host.abandoned(visit.ticket));
+    }
+
+    private static Set<String> keys(List<ObservedSession> sessions) {
+        return sessions.stream().map(ObservedSession::key).collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether to end a desktop now. If it ends before xrdp has connected the client to it, xrdp keeps the client and
+     * tries that display for minutes, by when it may be another user's.
+     */
+    private boolean isDue(ObservedSession desktop, Duration now) {
+        Duration since = uninvited.get(desktop.key());
+        return since != null
+                && (desktop.state() != ObservedState.DISCONNECTED
+                        || waiting().isEmpty()
+                        || now.minus(since).compareTo(CONNECT_TIMEOUT) >= 0);
+    }
+
+    /** Needs no connection, which the client may have closed before any observation. */
+    private boolean isUninvited(ObservedSession desktop) {
+        return desktop.display()
+                        .filter(display -> visits.values().stream()
+                                .anyMatch(visit -> isOpen(visit) && visit.admitted.compareTo(display.started()) <= 0))
+                        .isPresent()
+                && visits.values().stream().noneMatch(visit -> mayStartDesktop(visit) && isFor(visit, desktop));
+    }
+
+    /** A ticket is used up once its user has had a desktop and its client has left. */
+    private static boolean mayStartDesktop(Visit visit) {
+        return visit.client.isPresent() || !visit.hasHadDesktop;
+    }
+
+    /** Returns the connections whose desktop has to be found. */
+    Set<HostConnection> unconfirmed() {
+        return waiting().stream()
+                .map(visit -> visit.client.orElseThrow().connection())
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes the displays that those connections have reached. */
+    void traced(Map<HostConnection, Integer> displays) {
+        for (Visit visit : waiting()) {
+            Optional.ofNullable(displays.get(visit.client.orElseThrow().connection()))
+                    .flatMap(this::desktopAt)
+                    .ifPresent(desktop -> judge(visit, desktop));
+        }
+    }
+
+    /** The host cannot tell which desktops the connections have reached. That must not stop their applications. */
+    void notTraced() {
+        waiting().forEach(visit -> host.confirmed(visit.ticket));
+    }
+
+    private void judge(Visit visit, ObservedSession desktop) {
+        if (isFor(visit, desktop)) {
+            visit.isConfirmed = true;
+            host.confirmed(visit.ticket);
+        } else {
+            LOG.warn(
+                    "disconnecting the client of session={}: it logged on as user={}, whose ticket it is not",
+                    visit.ticket.session(),
+                    desktop.user());
+            visit.client.orElseThrow().close().run();
+        }
+    }
+
+    private Optional<ObservedSession> desktopAt(int number) {
+        return desktops.stream()
+                .filter(desktop -> desktop.display()
+                        .filter(display -> display.number() == number)
+                        .isPresent())
+                .findFirst();
+    }
+
+    private List<Visit> waiting() {
+        return visits.values().stream()
+                .filter(visit -> isOpen(visit) && visit.client.isPresent())
+                .toList();
+    }
+
+    private boolean isOpen(Visit visit) {
+        return !visit.isConfirmed
+                && visit.answer.map(RedeemResult::getCheckOwner).orElse(isStrict);
+    }
+
+    private boolean isFor(Visit visit, ObservedSession desktop) {
+        NameForm names = host.names();
+        String owner = NameForm.lowerCase(desktop.user().value());
+        return visit.answer
+                .map(answer -> names.user(answer.getUser()).equals(names.user(owner))
+                        || (!answer.getOwnerPrefix().isEmpty() && owner.startsWith(answer.getOwnerPrefix())))
+                .orElseGet(() -> visit.ticket.user().equals(Fingerprint.of(names.user(owner))));
+    }
+}

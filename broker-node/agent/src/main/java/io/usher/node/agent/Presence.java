@@ -1,0 +1,319 @@
+package io.usher.node.agent;
+
+import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.SessionId;
+import io.usher.node.agent.session.ObservedSession;
+import io.usher.node.agent.session.XDisplay;
+import io.usher.node.ticket.Fingerprint;
+import io.usher.proto.v1.ConnectRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Tracks the users on the host: the sessions that its source lists, the site's sessions that these correspond to, and
+ * the admitted users who have no session yet. These are reported as arriving; otherwise the brokers would consider them
+ * gone. Used by the loop alone.
+ */
+final class Presence {
+    private static final String ARRIVING_KEY = "arriving-";
+    /** A desktop whose user has left before it was ready appears within this time, or hardly ever. */
+    private static final Duration LATE_DESKTOP = Duration.ofSeconds(5);
+
+    private final Duration arrivalLimit;
+    private final Map<String, SessionId> sessionOfKey = new TreeMap<>();
+    private final Map<SessionId, Arrival> arrivals = new TreeMap<>();
+    /** The sessions of connected clients, once for each client. */
+    private final List<SessionId> connected = new ArrayList<>();
+    /** Completes when the connected clients of a session have to be closed. */
+    private final Map<SessionId, CompletableFuture<Void>> clientEnds = new TreeMap<>();
+
+    private Optional<List<ObservedSession>> observed = Optional.empty();
+
+    private final Map<SessionId, UnnamedArrival> unnamed = new TreeMap<>();
+    private final NameCheck check;
+    private NameForm names = NameForm.TO_THE_LETTER;
+
+    /** When each desktop without an arrived user was first seen, by key. */
+    private final Map<String, Duration> unknownSessions = new TreeMap<>();
+
+    /**
+     * An admitted user.
+     *
+     * @param since when the time limit for the desktop begins
+     * @param at when the user was admitted
+     */
+    private record Arrival(String user, Duration since, Duration at) {}
+
+    private record UnnamedArrival(Fingerprint user, Duration until) {}
+
+    static Presence of(AgentSettings settings) {
+        return new Presence(
+                settings.timing().arrival(), new NameCheck(settings.host().id()));
+    }
+
+    Presence(Duration arrivalLimit, NameCheck check) {
+        this.arrivalLimit = arrivalLimit;
+        this.check = check;
+    }
+
+    /** Sets the site's rule on which names mean the same user. */
+    void name(NameForm announced) {
+        names = announced;
+    }
+
+    NameForm names() {
+        return names;
+    }
+
+    /** Returns the host's name of the user whose desktop belongs to sessions/{session}, if it has one already. */
+    Optional<UserName> desktopOwner(String session) {
+        return observed.stream()
+                .flatMap(List::stream)
+                .filter(desktop -> Optional.ofNullable(sessionOfKey.get(desktop.key()))
+                        .filter(id -> AgentResourceNames.session(id).equals(session))
+                        .isPresent())
+                .map(ObservedSession::user)
+                .findFirst();
+    }
+
+    /** Records an admitted user, whose desktop may exist already if the brokers' answer came late. */
+    void arrived(SessionId session, String user, Duration now) {
+        arrivals.put(session, new Arrival(user, now, now));
+        observed.stream().flatMap(List::stream).forEach(this::bindToArrival);
+    }
+
+    /**
+     * Records that a client is connected, whose user may take any time to log on.
+     *
+     * @return completes when the client has to be closed
+     */
+    CompletionStage<Void> connected(SessionId session) {
+        connected.add(session);
+        return clientEnds.computeIfAbsent(session, first -> new CompletableFuture<>());
+    }
+
+    /**
+     * Closes the clients that are on their way to a desktop which has to end. The session host would keep them at an
+     * error or logon window, and the session would last as long as they stay.
+     */
+    void closeArrivingClients(SessionId session) {
+        if (sessionOfKey.containsValue(session) && arrivals.remove(session) != null) {
+            Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
+        }
+    }
+
+    /** Records that a client has disconnected: from now on its desktop has to appear within the time limit. */
+    void left(SessionId session, Duration now) {
+        connected.remove(session);
+        arrivals.computeIfPresent(session, (same, arrival) -> new Arrival(arrival.user(), now, arrival.at()));
+        if (!connected.contains(session)) {
+            clientEnds.remove(session);
+            // No inventory is sent while a user's name is unknown, and a user who has left is not worth a long wait.
+            unnamed.computeIfPresent(
+                    session, (same, arrival) -> new UnnamedArrival(arrival.user(), now.plus(LATE_DESKTOP)));
+        }
+    }
+
+    /** Records that an admitted client will get no desktop, unless another client of the session is connected. */
+    void cameToNothing(SessionId session) {
+        if (Collections.frequency(connected, session) <= 1) {
+            arrivals.remove(session);
+            unnamed.remove(session);
+        }
+    }
+
+    /** Whether the session has a desktop here, or a client that may get one. */
+    boolean isHere(SessionId session) {
+        return connected.contains(session) || sessionOfKey.containsValue(session);
+    }
+
+    /**
+     * Records an admitted user of whom only the ticket is known, which does not contain the name. The name will be that
+     * of the user's session when it appears; until then, or until it is certain that none will, no inventory would be
+     * correct.
+     */
+    void arrivedUnnamed(SessionId session, Fingerprint user, Duration now) {
+        Duration wait = connected.contains(session) ? arrivalLimit : LATE_DESKTOP;
+        unnamed.put(session, new UnnamedArrival(user, now.plus(wait)));
+        nameArrivals();
+    }
+
+    /** Whether there is an admitted user whom no inventory can report yet. */
+    boolean isAnyUnnamed() {
+        return !unnamed.isEmpty();
+    }
+
+    /** Whether a user was admitted who has not been seen at a desktop yet. */
+    boolean isArriving(SessionId session) {
+        return arrivals.containsKey(session);
+    }
+
+    /**
+     * Whether an admitted user cannot have a desktop: since the admission, no desktop without an arrived user has
+     * appeared. Such a desktop could be the user's under another name, as with a domain.
+     */
+    boolean isWithoutDesktop(SessionId session) {
+        Arrival arrival = arrivals.get(session);
+        return arrival != null
+                && !isHere(session)
+                && unknownSessions.values().stream().noneMatch(seen -> seen.compareTo(arrival.at()) >= 0);
+    }
+
+    /** Whether the session host has reported that it gave an admitted user no desktop. */
+    boolean isUnserved(SessionId session, Map<String, Duration> unserved) {
+        Arrival arrival = arrivals.get(session);
+        return arrival != null
+                && unserved.entrySet().stream()
+                        .filter(user -> user.getValue().compareTo(arrival.at()) >= 0)
+                        .anyMatch(user ->
+                                names.user(NameForm.lowerCase(user.getKey())).equals(names.user(arrival.user())));
+    }
+
+    /** Returns the X servers of the sessions that have one, by key. */
+    Map<String, XDisplay> displays() {
+        Map<String, XDisplay> displays = new TreeMap<>();
+        for (ObservedSession session : observed.orElse(List.of())) {
+            session.display().ifPresent(display -> displays.put(session.key(), display));
+        }
+        return displays;
+    }
+
+    /** Whether a key is that of an arrival, which the source does not know. */
+    static boolean isOfArrival(String key) {
+        return key.startsWith(ARRIVING_KEY);
+    }
+
+    /** Applies what the source lists, and forgets what has ended. Of sessions with the same key the first counts. */
+    void observe(List<ObservedSession> shown, Duration now) {
+        Set<String> keys = new HashSet<>();
+        // Brokers reject an inventory with a duplicate key, and the host would be lost.
+        List<ObservedSession> sessions =
+                shown.stream().filter(session -> keys.add(session.key())).toList();
+        observed = Optional.of(sessions);
+        sessionOfKey.keySet().retainAll(keys);
+        nameArrivals();
+        check.look(
+                names,
+                arrivals.values().stream().map(Arrival::user).toList(),
+                sessions.stream().map(ObservedSession::user).toList());
+        for (ObservedSession session : sessions) {
+            bindToArrival(session);
+            SessionId known = sessionOfKey.get(session.key());
+            if (known != null && session.state() != ObservedState.DISCONNECTED) {
+                arrivals.remove(known);
+            }
+        }
+        unknownSessions.keySet().retainAll(keys);
+        keys.stream()
+                .filter(key -> !sessionOfKey.containsKey(key))
+                .forEach(key -> unknownSessions.putIfAbsent(key, now));
+        arrivals.entrySet()
+                .removeIf(arrival -> now.minus(arrival.getValue().since()).compareTo(arrivalLimit) > 0
+                        && !connected.contains(arrival.getKey()));
+        unnamed.values().removeIf(arrival -> now.compareTo(arrival.until()) > 0);
+    }
+
+    /** Applies the brokers' answer on which session belongs to a key. */
+    void bind(String key, SessionId session) {
+        boolean isShown = observed.stream()
+                .flatMap(List::stream)
+                .anyMatch(shown -> shown.key().equals(key));
+        if (isShown) {
+            sessionOfKey.put(key, session);
+        }
+    }
+
+    /** Whether the sessions have been listed at all; an earlier inventory would end every session. */
+    boolean isKnown() {
+        return observed.isPresent();
+    }
+
+    int size() {
+        return entries().size();
+    }
+
+    /** Returns the inventory. */
+    List<ConnectRequest.InventoryEntry> entries() {
+        List<ConnectRequest.InventoryEntry> entries = new ArrayList<>();
+        Map<SessionId, Arrival> unseen = new TreeMap<>(arrivals);
+        for (ObservedSession session : observed.orElse(List.of())) {
+            Optional<SessionId> id = Optional.ofNullable(sessionOfKey.get(session.key()));
+            // A user who returns to an existing session no longer counts as disconnected.
+            boolean isArriving =
+                    id.filter(known -> unseen.remove(known) != null).isPresent();
+            entries.add(entry(session, id, isArriving));
+        }
+        unseen.forEach((id, arrival) -> entries.add(ConnectRequest.InventoryEntry.newBuilder()
+                .setKey(ARRIVING_KEY + id)
+                .setSession(AgentResourceNames.session(id))
+                .setUser(arrival.user())
+                .setState(ConnectRequest.InventoryEntry.State.STATE_ARRIVING)
+                .build()));
+        return entries;
+    }
+
+    private static ConnectRequest.InventoryEntry entry(
+            ObservedSession session, Optional<SessionId> id, boolean isArriving) {
+        ConnectRequest.InventoryEntry.State state = switch (session.state()) {
+            case ARRIVING, ACTIVE -> ConnectRequest.InventoryEntry.State.STATE_ACTIVE;
+            case IDLE -> ConnectRequest.InventoryEntry.State.STATE_IDLE;
+            case DISCONNECTED -> ConnectRequest.InventoryEntry.State.STATE_DISCONNECTED;
+        };
+        return ConnectRequest.InventoryEntry.newBuilder()
+                .setKey(session.key())
+                .setSession(id.map(AgentResourceNames::session).orElse(""))
+                .setUser(session.user().value())
+                .setState(isArriving ? ConnectRequest.InventoryEntry.State.STATE_ARRIVING : state)
+                .setUnused(session.unused() && !isArriving)
+                .build();
+    }
+
+    private void nameArrivals() {
+        unnamed.keySet().removeIf(sessionOfKey::containsValue);
+        for (ObservedSession session : observed.orElse(List.of())) {
+            Fingerprint user = Fingerprint.of(form(session));
+            unnamed.entrySet().stream()
+                    .filter(arrival -> arrival.getValue().user().equals(user))
+                    .filter(arrival -> !sessionOfKey.containsKey(session.key()))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .ifPresent(id -> {
+                        sessionOfKey.put(session.key(), id);
+                        unnamed.remove(id);
+                    });
+        }
+    }
+
+    /**
+     * A session without a known name is the one for which its user arrived, whether or not the client is attached
+     * already: reported without its name, it would count as another session of the user.
+     */
+    private void bindToArrival(ObservedSession session) {
+        if (sessionOfKey.containsKey(session.key())) {
+            return;
+        }
+        String user = form(session);
+        Optional<SessionId> own = arrivals.entrySet().stream()
+                .filter(arrival -> names.user(arrival.getValue().user()).equals(user))
+                .map(Map.Entry::getKey)
+                .filter(id -> !sessionOfKey.containsValue(id))
+                .findFirst();
+        own.ifPresent(id -> sessionOfKey.put(session.key(), id));
+    }
+
+    /** Returns the user's name in the form in which brokers compare names. */
+    private String form(ObservedSession session) {
+        return names.user(NameForm.lowerCase(session.user().value()));
+    }
+}

@@ -1,0 +1,258 @@
+package io.usher.node.agent.process;
+
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.PoolId;
+import io.usher.node.agent.Agent;
+import io.usher.node.agent.AgentQuestions;
+import io.usher.node.agent.AgentSettings;
+import io.usher.node.agent.AgentStatus;
+import io.usher.node.agent.AgentThreads;
+import io.usher.node.agent.XrdpHost;
+import io.usher.node.agent.catalog.ApplicationAnswers;
+import io.usher.node.agent.config.AgentConfig;
+import io.usher.node.agent.launch.HelperSetup;
+import io.usher.node.agent.load.KernelLoadSource;
+import io.usher.node.agent.load.LoadSource;
+import io.usher.node.agent.load.ProgramCounters;
+import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.logon.SessionHostCertificate;
+import io.usher.node.agent.session.ExternalSessionSource;
+import io.usher.node.agent.session.LogindSessionSource;
+import io.usher.node.agent.session.RebootCommandSource;
+import io.usher.node.agent.session.SessionSource;
+import io.usher.node.agent.session.UtmpSessionSource;
+import io.usher.node.agent.session.XrdpSessionSource;
+import io.usher.node.config.Address;
+import io.usher.node.config.ClientTls;
+import io.usher.node.enrollment.CertificateRenewal;
+import io.usher.node.enrollment.RotationFollower;
+import io.usher.node.process.BootClock;
+import io.usher.node.process.KernelBootClock;
+import io.usher.node.process.ShutdownSignal;
+import io.usher.node.rdp.AcceptedClients;
+import io.usher.node.rdp.ListenerSettings;
+import io.usher.node.rdp.RdpListener;
+import io.usher.node.wire.BrokerConnections;
+import io.usher.node.wire.BrokerSecurity;
+import io.usher.node.wire.LocalAddress;
+import io.usher.node.wire.ServiceManager;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An agent process: the agent of this machine and, if configured, its RDP listener. Closing it ends both. */
+public final class AgentProcess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
+    private static final Duration REBOOT_TIME_LIMIT = Duration.ofSeconds(10);
+
+    private final AgentThreads threads;
+    private final BrokerConnections connections;
+    private final LoadSource load;
+    private final Agent agent;
+    private final Optional<RdpListener> listener;
+
+    private AgentProcess(
+            AgentThreads threads,
+            BrokerConnections connections,
+            LoadSource load,
+            Agent agent,
+            Optional<RdpListener> listener) {
+        this.threads = threads;
+        this.connections = connections;
+        this.load = load;
+        this.agent = agent;
+        this.listener = listener;
+    }
+
+    /**
+     * Runs an agent, or many simulated hosts, until the process is asked to end.
+     *
+     * @throws IOException if the load or the boot time of the machine cannot be read, a file of the configuration
+     *     cannot be read, or an address cannot be listened on
+     */
+    public static void run(AgentConfig config) throws IOException, InterruptedException {
+        if (config.source() instanceof AgentConfig.Source.Simulate simulate) {
+            SimulatedHosts hosts = simulated(config, simulate);
+            serve(config, hosts, hosts.connections());
+        } else {
+            AgentProcess process = start(config);
+            serve(config, process, process.connections);
+        }
+    }
+
+    private static void serve(AgentConfig config, AutoCloseable node, BrokerConnections connections)
+            throws InterruptedException {
+        CertificateRenewal.of(config.tls(), config.brokers(), config.site())
+                .ifPresent(renewal -> renewal.repeat(RotationFollower.over(connections)));
+        ServiceManager.ready("agent of host " + config.host().id());
+        ShutdownSignal.await(node, "agent");
+    }
+
+    /**
+     * Starts the agent of this machine.
+     *
+     * @throws IOException as {@link #run} does
+     */
+    public static AgentProcess start(AgentConfig config) throws IOException {
+        BootClock clock = new KernelBootClock();
+        LoadSource load = load(config);
+        BrokerConnections connections = security(config).connections("usher-agent");
+        AgentThreads threads = AgentThreads.start();
+        try {
+            Agent.Parts parts =
+                    new Agent.Parts(sessions(config, clock), load, clock, connections, questions(config, clock));
+            Agent agent = new Agent(settings(config), parts, threads);
+            Optional<RdpListener> listener = Optional.empty();
+            if (config.door().isPresent()) {
+                listener = Optional.of(open(config.door().get(), agent));
+            }
+            agent.start();
+            LOG.info("the agent of host={} has started", config.host().id());
+            return new AgentProcess(threads, connections, load, agent, listener);
+        } catch (IOException e) {
+            load.close();
+            threads.close();
+            connections.close();
+            throw e;
+        }
+    }
+
+    /** Returns the current state of the agent. */
+    public CompletionStage<AgentStatus> status() {
+        return agent.status();
+    }
+
+    @Override
+    public void close() {
+        listener.ifPresent(RdpListener::close);
+        agent.close();
+        load.close();
+        threads.close();
+        connections.close();
+    }
+
+    private static SimulatedHosts simulated(AgentConfig config, AgentConfig.Source.Simulate simulate)
+            throws IOException {
+        AgentConfig.Host host = config.host();
+        if (!host.endpoint().isLoopback()) {
+            throw new IOException(
+                    "expected a loopback host.endpoint for simulated hosts, since no other machine may connect"
+                            + " to them, found " + host.endpoint());
+        }
+        SimulatedHosts hosts = SimulatedHosts.start(new SimulatedHosts.Settings(
+                simulate.hosts(),
+                new HostId(host.id()),
+                new PoolId(host.pool()),
+                brokers(config),
+                security(config),
+                host.endpoint().port(),
+                host.maxSessions(),
+                host.weight(),
+                config.counters()));
+        LOG.info("{} simulated hosts have started, endpoint={}", simulate.hosts(), hosts.address());
+        return hosts;
+    }
+
+    private static AgentSettings settings(AgentConfig config) {
+        AgentConfig.Host host = config.host();
+        AgentSettings.ProposedHost proposed = new AgentSettings.ProposedHost(
+                new HostId(host.id()), new PoolId(host.pool()), endpoint(config), host.weight(), host.maxSessions());
+        return new AgentSettings(
+                proposed,
+                brokers(config),
+                AgentSettings.Timing.DEFAULT,
+                config.endOutsideLease(),
+                config.brokersFile(),
+                config.source() instanceof AgentConfig.Source.Xrdp
+                        ? Optional.of(new XrdpHost(
+                                HelperSetup.ofThisMachine(), config.door().isPresent()))
+                        : Optional.empty());
+    }
+
+    /** A listener at one address would not answer at another. */
+    private static Supplier<String> endpoint(AgentConfig config) {
+        Address configured = config.host().endpoint();
+        return config.door().stream().allMatch(door -> door.listen().isWildcard())
+                ? new FollowedEndpoint(
+                        configured,
+                        config.tls()
+                                .filter(ClientTls::isRenewed)
+                                .map(tls -> tls.authorities().resolveSibling("interface")),
+                        LocalAddress::all)
+                : configured::toString;
+    }
+
+    private static AgentQuestions questions(AgentConfig config, BootClock clock) {
+        // An administrator's commands may describe the sessions of another machine.
+        boolean isSessionHost = !(config.source() instanceof AgentConfig.Source.Command);
+        return new AgentQuestions(
+                Optional.of(logons(config, clock)),
+                isSessionHost ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty());
+    }
+
+    private static LogonAnswers logons(AgentConfig config, BootClock clock) {
+        Address server = config.door()
+                .map(AgentConfig.Door::sessionHost)
+                .orElse(config.host().endpoint());
+        LogonAnswers answers = LogonAnswers.ofThisMachine(
+                new SessionHostCertificate(server.host(), server.port(), clock),
+                Optional.of(config.logon().pamService())
+                        .filter(service -> config.logon().checksPasswords()),
+                config.logon().reusesPassword(),
+                clock);
+        return config.source() instanceof AgentConfig.Source.Xrdp ? answers.withXrdp() : answers;
+    }
+
+    private static List<String> brokers(AgentConfig config) {
+        return config.brokers().stream().map(Address::toString).toList();
+    }
+
+    private static BrokerSecurity security(AgentConfig config) {
+        return BrokerSecurity.of(config.tls(), config.site());
+    }
+
+    private static LoadSource load(AgentConfig config) throws IOException {
+        LoadSource kernel = new KernelLoadSource();
+        return config.counters()
+                .<LoadSource>map(own ->
+                        ProgramCounters.start(own.program(), own.interval()).besides(kernel))
+                .orElse(kernel);
+    }
+
+    private static SessionSource sessions(AgentConfig config, BootClock clock) {
+        return new RebootCommandSource(
+                sessions(config.source(), clock), config.host().rebootCommand(), REBOOT_TIME_LIMIT);
+    }
+
+    private static SessionSource sessions(AgentConfig.Source source, BootClock clock) {
+        if (source instanceof AgentConfig.Source.Command command) {
+            return new ExternalSessionSource(
+                    new ExternalSessionSource.Commands(
+                            command.list(), command.end(), command.disconnect(), command.reset(), command.message()),
+                    command.timeLimit());
+        }
+        if (source instanceof AgentConfig.Source.Logind) {
+            return new LogindSessionSource(clock);
+        }
+        if (source instanceof AgentConfig.Source.Utmp) {
+            return new UtmpSessionSource(clock);
+        }
+        return new XrdpSessionSource(clock);
+    }
+
+    private static RdpListener open(AgentConfig.Door place, Agent agent) throws IOException {
+        ListenerSettings settings = new ListenerSettings(
+                new InetSocketAddress(place.listen().host(), place.listen().port()),
+                InetSocketAddress.createUnresolved(
+                        place.sessionHost().host(), place.sessionHost().port()),
+                new AcceptedClients(place.withoutTls(), List.of()),
+                ListenerSettings.Limits.DEFAULT);
+        return RdpListener.open(settings, new AgentTicketPolicy(agent));
+    }
+}

@@ -1,0 +1,61 @@
+package io.usher.node.agent.process;
+
+import io.usher.node.agent.Agent;
+import io.usher.node.agent.Entry;
+import io.usher.node.agent.session.HostConnection;
+import io.usher.node.rdp.Admission;
+import io.usher.node.rdp.ConnectionListener;
+import io.usher.node.rdp.TicketPolicy;
+import io.usher.node.ticket.Ticket;
+import io.usher.node.ticket.TicketCodec;
+import io.usher.node.ticket.TicketDecoding;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The ticket policy of a host's RDP listener: the agent checks each ticket and is notified of the connection's
+ * progress.
+ */
+record AgentTicketPolicy(Agent agent) implements TicketPolicy {
+
+    @Override
+    public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
+        return agent.admit(token).thenApply(entry -> admission(entry, token));
+    }
+
+    private Admission admission(Entry entry, String token) {
+        if (entry instanceof Entry.Granted granted) {
+            // The agent has verified it.
+            Ticket ticket = ((TicketDecoding.Decoded) TicketCodec.decode(token)).ticket();
+            Visitor visitor = new Visitor(agent, granted, ticket, new CompletableFuture<>());
+            agent.connected(granted.session()).thenAccept(visitor.end()::complete);
+            return new Admission.Admitted(granted.session().toString(), visitor);
+        }
+        return new Admission.Refused(((Entry.Denied) entry).reason());
+    }
+
+    @Override
+    public void turnedAway(String token) {
+        agent.turnAway(token);
+    }
+
+    private record Visitor(Agent agent, Entry.Granted entry, Ticket ticket, CompletableFuture<Void> end)
+            implements ConnectionListener {
+
+        @Override
+        public void reached(InetSocketAddress local, InetSocketAddress sessionHost) {
+            agent.reached(ticket, new HostConnection(local, sessionHost), () -> end.complete(null));
+        }
+
+        @Override
+        public void foundNobody() {
+            agent.foundNobody(entry);
+        }
+
+        @Override
+        public void left(boolean wasAnswered) {
+            agent.left(entry, wasAnswered);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.usher.node.agent.session;
+
+import io.usher.node.files.SavedText;
+import io.usher.node.files.UnreadableTextException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs programs that may hang, print too much or fail: each run has a time limit and a limit on its output. A run ends
+ * when the program itself has ended; processes that it leaves running are not touched. Immutable.
+ */
+public final class BoundedCommand {
+    /** Longest part of a program's error output that is reported. */
+    private static final int MAXIMUM_ERROR_BYTES = 2048;
+    /** Output limit of a program whose output is not used. */
+    private static final int MAXIMUM_UNREAD_BYTES = 1 << 20;
+    /** Space that has to be left on the disk for the output: as much as programs usually write at once. */
+    private static final int ROOM_BYTES = 64 << 10;
+    /** Interval of the checks for too much output. */
+    private static final long LOOK_MILLIS = 50;
+
+    private final Duration timeLimit;
+    private final int maximumOutputBytes;
+
+    /**
+     * The file for a program's output. Not a pipe: a process that the program leaves running may hold one forever, and
+     * would end when it writes to one that is not read.
+     */
+    private record Printed(Path file) implements Closeable {
+
+        static Printed open() throws IOException {
+            return new Printed(Files.createTempFile("usher-", ".printed"));
+        }
+
+        Redirect redirect() {
+            return Redirect.to(file.toFile());
+        }
+
+        long size() throws IOException {
+            return Files.size(file);
+        }
+
+        byte[] bytes(int maximumBytes) throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                return in.readNBytes(maximumBytes);
+            }
+        }
+
+        String text(int maximumBytes) throws IOException {
+            return new String(bytes(maximumBytes), StandardCharsets.UTF_8);
+        }
+
+        /**
+         * Fails if a full disk may have truncated the output: not every program notices. Called when the text has been
+         * read, since it writes there too.
+         */
+        void requireRoom() throws IOException {
+            Files.write(file, new byte[ROOM_BYTES], StandardOpenOption.APPEND);
+        }
+
+        @Override
+        public void close() throws IOException {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Creates a runner for programs whose output is read. */
+    public BoundedCommand(Duration timeLimit, int maximumOutputBytes) {
+        this.timeLimit = timeLimit;
+        this.maximumOutputBytes = maximumOutputBytes;
+    }
+
+    /** Creates a runner for programs whose output is discarded. */
+    BoundedCommand(Duration timeLimit) {
+        this(timeLimit, MAXIMUM_UNREAD_BYTES);
+    }
+
+    /**
+     * Runs a program of the system to its end and returns its output.
+     *
+     * @throws SessionSourceException if it could not be started, was too slow, printed too much, ended with another
+     *     status than 0, or its output may have been truncated by a full disk
+     */
+    public String run(List<String> command) throws SessionSourceException {
+        return new String(print(command), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The same for a program that an administrator wrote, which may print in any encoding.
+     *
+     * @throws SessionSourceException also if its output is no UTF-8 text; says the line and the cause
+     */
+    public String runOwn(List<String> command) throws SessionSourceException {
+        try {
+            return SavedText.decode(print(command));
+        } catch (UnreadableTextException e) {
+            throw new SessionSourceException(
+                    SessionSourceException.Kind.MALFORMED,
+                    "expected " + command.get(0) + " to print UTF-8, found in " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** The same as {@link #run(List)} for a program whose output is not text. */
+    public byte[] print(List<String> command) throws SessionSourceException {
+        try (Printed output = Printed.open()) {
+            run(new ProcessBuilder(command).redirectOutput(output.redirect()), List.of(output));
+            byte[] bytes = output.bytes(maximumOutputBytes);
+            output.requireRoom();
+            return bytes;
+        } catch (IOException e) {
+            throw unusable(command, e);
+        }
+    }
+
+    /**
+     * Runs a program to its end for its effect, not its output.
+     *
+     * @throws SessionSourceException if it could not be started, was too slow, or ended with another status than 0
+     */
+    void perform(List<String> command) throws SessionSourceException {
+        try {
+            run(new ProcessBuilder(command).redirectOutput(Redirect.DISCARD), List.of());
+        } catch (IOException e) {
+            throw unusable(command, e);
+        }
+    }
+
+    private static SessionSourceException unusable(List<String> command, IOException cause) {
+        return new SessionSourceException(
+                SessionSourceException.Kind.UNAVAILABLE,
+                "expected to start " + command.get(0) + " and to read what it prints: " + cause.getMessage(),
+                cause);
+    }
+
+    private void run(ProcessBuilder program, List<Printed> answer) throws SessionSourceException, IOException {
+        String name = program.command().get(0);
+        try (Printed errors = Printed.open()) {
+            Process process = program.redirectError(errors.redirect()).start();
+            try {
+                process.getOutputStream().close();
+                await(
+                        name,
+                        process,
+                        Stream.concat(answer.stream(), Stream.of(errors)).toList());
+            } finally {
+                kill(process);
+            }
+            if (process.exitValue() != 0) {
+                throw new SessionSourceException(
+                        SessionSourceException.Kind.FAILED,
+                        "expected " + name + " to end with status 0, found " + process.exitValue() + ": "
+                                + errors.text(MAXIMUM_ERROR_BYTES).strip());
+            }
+        }
+    }
+
+    private void await(String name, Process process, List<Printed> printed) throws SessionSourceException, IOException {
+        long deadline = System.nanoTime() + timeLimit.toNanos();
+        boolean ended = false;
+        while (!ended) {
+            ended = endsSoon(name, process);
+            for (Printed file : printed) {
+                if (file.size() > maximumOutputBytes) {
+                    throw new SessionSourceException(
+                            SessionSourceException.Kind.TOO_LARGE,
+                            "expected at most " + maximumOutputBytes + " bytes from " + name + ", found more");
+                }
+            }
+            if (!ended && System.nanoTime() - deadline >= 0) {
+                throw new SessionSourceException(
+                        SessionSourceException.Kind.TIMEOUT,
+                        "expected " + name + " to end within " + timeLimit.toMillis() + " ms; it was stopped");
+            }
+        }
+    }
+
+    private static boolean endsSoon(String name, Process process) throws SessionSourceException {
+        try {
+            return process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SessionSourceException(
+                    SessionSourceException.Kind.FAILED, "interrupted while waiting for " + name, e);
+        }
+    }
+
+    private static void kill(Process process) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

@@ -1,0 +1,352 @@
+package io.usher.node.cli.host;
+
+import io.usher.node.cli.CommandGroup;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.PageReader;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.option.ClosingOptions;
+import io.usher.node.cli.option.DestructiveCommand;
+import io.usher.node.cli.option.Fields;
+import io.usher.node.cli.option.InheritableLimit;
+import io.usher.node.cli.option.LabelConverter;
+import io.usher.node.cli.option.NameConverter;
+import io.usher.node.cli.option.ReadCommand;
+import io.usher.node.cli.option.RouteOptions;
+import io.usher.node.cli.option.TimeoutOptions;
+import io.usher.node.cli.option.WordConverter;
+import io.usher.node.cli.output.ChangeVerb;
+import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.output.SettingsText;
+import io.usher.node.cli.output.table.HostTable;
+import io.usher.node.cli.verb.DeleteCommand;
+import io.usher.proto.v1.Action;
+import io.usher.proto.v1.DescribeHostRequest;
+import io.usher.proto.v1.DescribeHostResponse;
+import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.Label;
+import io.usher.proto.v1.ListHostsRequest;
+import io.usher.proto.v1.ListHostsResponse;
+import io.usher.proto.v1.LogonControl;
+import io.usher.proto.v1.RequestActionsRequest;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs for hosts. Hosts with an agent are not created here: their agents register them. */
+@Command(
+        name = "host",
+        mixinStandardHelpOptions = true,
+        description = "Manage hosts: the machines that run sessions.",
+        subcommands = {
+            HostAdd.class,
+            HostCommand.ListAll.class,
+            HostCommand.Get.class,
+            HostCommand.Describe.class,
+            HostCommand.Update.class,
+            HostCommand.Drain.class,
+            HostCommand.Enable.class,
+            HostCommand.Disable.class,
+            HostCommand.Reboot.class,
+            HostMove.class,
+            HostCommand.Remove.class
+        })
+public final class HostCommand extends CommandGroup {
+
+    private static void printHelperHint(Host host, Printer printer) {
+        HostTable.helperHint(host).filter(hint -> printer.isForPeople()).ifPresent(hint -> {
+            printer.line("");
+            printer.line(hint);
+        });
+    }
+
+    /** Shows hosts. */
+    @Command(
+            name = "list",
+            description = "Show hosts, all or those of a pool.",
+            footer = {"  usher host list", "  usher host list --pool office -o wide", "  usher host list --state lost"})
+    static final class ListAll extends ReadCommand {
+        @Option(
+                names = "--pool",
+                paramLabel = "POOL",
+                converter = NameConverter.Pool.class,
+                description = "Only hosts of this pool.")
+        private Optional<String> pool = Optional.empty();
+
+        @Option(
+                names = "--state",
+                paramLabel = "STATE",
+                converter = WordConverter.HostState.class,
+                completionCandidates = WordConverter.HostState.class,
+                description = "Only hosts in this state: ${COMPLETION-CANDIDATES}.")
+        private Optional<Host.State> state = Optional.empty();
+
+        @Mixin
+        private PageReader pages;
+
+        @Override
+        public ExitCode run(BrokerClient broker, Printer printer) {
+            ListHostsResponse response = pages.read(
+                    broker,
+                    HostServiceGrpc.getListHostsMethod(),
+                    ListHostsRequest.newBuilder()
+                            .setPool(pool.orElse(""))
+                            .setState(state.orElse(Host.State.STATE_UNSPECIFIED))
+                            .setConsistency(consistency())
+                            .build());
+            printer.list(response, response.getHostsList(), HostTable.at(now()));
+            if (response.getHostsCount() == 0 && state.isEmpty() && printer.isForPeople()) {
+                printNote("No hosts are registered"
+                        + pool.map(name -> " in " + name).orElse("")
+                        + ": agents register them when they start; see 'usher config sample agent'");
+            }
+            return ExitCode.DONE;
+        }
+    }
+
+    /** Shows one host. */
+    @Command(name = "get", description = "Show one host with all its details.", footer = "  usher host get h1")
+    static final class Get extends ReadCommand {
+        @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
+        private String name;
+
+        @Override
+        public ExitCode run(BrokerClient broker, Printer printer) {
+            GetHostResponse response = broker.call(
+                    HostServiceGrpc.getGetHostMethod(),
+                    GetHostRequest.newBuilder()
+                            .setName(name)
+                            .setConsistency(consistency())
+                            .build());
+            printer.one(response, response.getHost(), HostTable.at(now()));
+            printHelperHint(response.getHost(), printer);
+            return ExitCode.DONE;
+        }
+    }
+
+    /** Shows the settings in effect. */
+    @Command(
+            name = "describe",
+            description = {
+                "Show a host's effective settings and where each one is set.",
+                "The most specific value applies: the host's, then the pool's, the site's and the default."
+            },
+            footer = "  usher host describe h1")
+    static final class Describe extends ReadCommand {
+        @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
+        private String name;
+
+        @Override
+        public ExitCode run(BrokerClient broker, Printer printer) {
+            DescribeHostResponse response = broker.call(
+                    HostServiceGrpc.getDescribeHostMethod(),
+                    DescribeHostRequest.newBuilder()
+                            .setName(name)
+                            .setConsistency(consistency())
+                            .build());
+            printer.one(response, response.getHost(), HostTable.at(now()));
+            printHelperHint(response.getHost(), printer);
+            if (printer.isForPeople()) {
+                printer.line("");
+                printer.print(SettingsText.table(response, printer));
+            }
+            return ExitCode.DONE;
+        }
+    }
+
+    /** Changes a host. */
+    @Command(
+            name = "update",
+            description = "Change settings of a host. Only the given options change.",
+            footer = {"  usher host update h1 --weight 200", "  usher host update h1 --label zone=east,gpu=yes"})
+    public static final class Update extends HostUpdate {
+        @Option(names = "--description", paramLabel = "TEXT", description = "Description, as free text.")
+        private Optional<String> description = Optional.empty();
+
+        @Option(
+                names = "--weight",
+                paramLabel = "N",
+                converter = InheritableLimit.FromOne.class,
+                description = "Share of load relative to other hosts, 1 to 10000; inherit for the pool's weight.")
+        private Optional<InheritableLimit> weight = Optional.empty();
+
+        @Option(
+                names = "--max-sessions",
+                paramLabel = "N",
+                converter = InheritableLimit.FromOne.class,
+                description = "Maximum number of sessions (seats) on this host, 1 to 100000; inherit for the pool's"
+                        + " value.")
+        private Optional<InheritableLimit> maxSessions = Optional.empty();
+
+        @Option(
+                names = "--pending-logon-limit",
+                paramLabel = "N",
+                converter = InheritableLimit.Converter.class,
+                description = "Maximum number of pending sessions; 0 for no limit, inherit for the pool's value.")
+        private Optional<InheritableLimit> pendingLogonLimit = Optional.empty();
+
+        @Option(
+                names = "--logon-control",
+                paramLabel = "CONTROL",
+                converter = WordConverter.Logon.class,
+                completionCandidates = WordConverter.Logon.class,
+                description = "Who may log on: ${COMPLETION-CANDIDATES}.")
+        private Optional<LogonControl> logonControl = Optional.empty();
+
+        @Option(
+                names = "--label",
+                paramLabel = "KEY=VALUE,...",
+                split = ",",
+                hideParamSyntax = true,
+                converter = LabelConverter.class,
+                description = "Labels that resources can require or prefer, as in zone=east,gpu=yes. Replaces all"
+                        + " labels.")
+        private List<Label> labels = List.of();
+
+        @Option(names = "--no-labels", description = "Remove all labels.")
+        private boolean noLabels;
+
+        @Mixin
+        private RouteOptions routes;
+
+        @Option(
+                names = "--agentless-address",
+                paramLabel = "HOST:PORT",
+                description = "RDP address of an agentless host, to which gateways proxy connections.")
+        private Optional<String> agentlessAddress = Optional.empty();
+
+        @Mixin
+        private TimeoutOptions timeouts;
+
+        @Override
+        Fields fill(Host.Builder host) {
+            Optional<List<Label>> wanted =
+                    noLabels ? Optional.of(List.of()) : Optional.of(labels).filter(list -> !list.isEmpty());
+            Fields fields = routes.fill(new Fields(), host::addAllRoutes).set("labels", wanted, host::addAllLabels);
+            return timeouts.fill(fields, host::setLingerTimeout, host::setDisconnectedTimeout)
+                    .set("description", description, host::setDescription)
+                    .set("agentless_address", agentlessAddress, host::setAgentlessAddress)
+                    .set("weight", weight.map(InheritableLimit::number), host::setWeight)
+                    .set("max_sessions", maxSessions.map(InheritableLimit::number), host::setMaxSessions)
+                    .set(
+                            "pending_logon_limit",
+                            pendingLogonLimit,
+                            limit -> limit.value().ifPresent(host::setPendingLogonLimit))
+                    .set("logon_control", logonControl, host::setLogonControl);
+        }
+    }
+
+    /** Refuses new sessions. */
+    @Command(
+            name = "drain",
+            description = "Stop new sessions on a host; users can still reconnect. This persists across restarts.",
+            footer = {"  usher host drain h1", "  usher host drain h1 --until-restart"})
+    public static final class Drain extends HostLogons {
+        @Option(names = "--until-restart", description = "Only until the agent of the host restarts.")
+        private boolean untilRestart;
+
+        @Mixin
+        private ClosingOptions closing;
+
+        @Override
+        LogonControl control() {
+            return untilRestart ? LogonControl.LOGON_CONTROL_DRAIN_UNTIL_RESTART : LogonControl.LOGON_CONTROL_DRAIN;
+        }
+
+        @Override
+        boolean belowMinimum() {
+            return closing.belowMinimum();
+        }
+    }
+
+    /** Accepts all logons. */
+    @Command(
+            name = "enable",
+            description = "Let users log on to the host again, after drain or disable.",
+            footer = "  usher host enable h1")
+    public static final class Enable extends HostLogons {
+        @Override
+        LogonControl control() {
+            return LogonControl.LOGON_CONTROL_ENABLED;
+        }
+
+        @Override
+        boolean belowMinimum() {
+            return false;
+        }
+    }
+
+    /** Refuses all logons. */
+    @Command(
+            name = "disable",
+            description = "Refuse all logons to the host, including reconnects. Running sessions continue.",
+            footer = "  usher host disable h1")
+    public static final class Disable extends HostLogons {
+        @Mixin
+        private ClosingOptions closing;
+
+        @Override
+        LogonControl control() {
+            return LogonControl.LOGON_CONTROL_DISABLED;
+        }
+
+        @Override
+        boolean belowMinimum() {
+            return closing.belowMinimum();
+        }
+    }
+
+    /** Reboots a host. */
+    @Command(
+            name = "reboot",
+            description = {
+                "Reboot a host. Its sessions end; drain it and log users off first.",
+                "Requires host.reboot-command in the agent's configuration."
+            },
+            footer = "  usher host reboot h1 --yes")
+    static final class Reboot extends DestructiveCommand {
+        @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
+        private String name;
+
+        @Mixin
+        private ActionRequest request;
+
+        @Override
+        public String question() {
+            return "Reboot " + name + " and end its sessions?";
+        }
+
+        @Override
+        public ExitCode change(BrokerClient broker, Printer printer) {
+            RequestActionsRequest.Builder asked = RequestActionsRequest.newBuilder()
+                    .setKind(Action.Kind.KIND_REBOOT)
+                    .setHost(name);
+            return request.send(broker, printer, asked, now());
+        }
+    }
+
+    /** Removes a host. */
+    @Command(
+            name = "remove",
+            description = "Remove a host from the site. Refused unless it is lost; its sessions end.",
+            footer = "  usher host remove h1 --yes")
+    static final class Remove extends DeleteCommand {
+        @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
+        private String name;
+
+        @Override
+        protected Deletion deletion() {
+            return new Deletion(
+                    HostServiceGrpc.getDeleteHostMethod(),
+                    name,
+                    "Remove " + name + " and end its sessions?",
+                    ChangeVerb.REMOVE,
+                    "host");
+        }
+    }
+}

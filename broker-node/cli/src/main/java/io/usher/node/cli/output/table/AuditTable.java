@@ -1,0 +1,121 @@
+package io.usher.node.cli.output.table;
+
+import io.usher.node.cli.output.AuditText;
+import io.usher.node.cli.output.Cell;
+import io.usher.node.cli.output.Column;
+import io.usher.node.cli.output.OutputFormat;
+import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.output.StreamedTable;
+import io.usher.node.cli.output.TableLayout;
+import io.usher.node.cli.output.Wording;
+import io.usher.proto.v1.AuditEntry;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Who changed what, in tables. */
+public final class AuditTable {
+    private static final int MAX_PER_LINE = 3;
+
+    private static final TableLayout<AuditEntry> VIEW = new TableLayout<>(
+            AuditEntry::getPosition,
+            List.of(
+                    Column.of("TIME", entry -> Wording.time(entry.getAuditTime())),
+                    Column.of("REVISION", entry -> entry.getPosition().replaceFirst("-.*", "")),
+                    Column.of("WHO", AuditTable::who),
+                    Column.wide(
+                            "ROLES",
+                            entry -> entry.getRolesList().stream()
+                                    .map(Wording::word)
+                                    .collect(Collectors.joining(","))),
+                    Column.of("FROM", AuditEntry::getAddress),
+                    Column.wide("BROKER", AuditEntry::getBroker),
+                    Column.of("COMMAND", AuditTable::command),
+                    Column.of("CHANGES", AuditTable::changes),
+                    Column.wide(
+                            "HASH",
+                            entry -> entry.getHash()
+                                    .substring(0, Math.min(16, entry.getHash().length())))));
+
+    private AuditTable() {}
+
+    public static TableLayout<AuditEntry> view() {
+        return VIEW;
+    }
+
+    /** Entries as they come. */
+    public static final class Streamed {
+        private final Printer printer;
+        private final Optional<StreamedTable> table;
+
+        public Streamed(Printer printer) {
+            this.printer = printer;
+            this.table = printer.isForPeople()
+                    ? Optional.of(new StreamedTable(
+                            printer, "TIME                ", "WHO                  ", "COMMAND        ", "CHANGES"))
+                    : Optional.empty();
+        }
+
+        /** Shows that changes are listened for. */
+        public void begin() {
+            table.ifPresent(StreamedTable::begin);
+        }
+
+        /** Shows one. */
+        public void show(AuditEntry entry) {
+            if (printer.format() == OutputFormat.NAME) {
+                printer.line(entry.getPosition());
+            } else if (table.isPresent()) {
+                table.get()
+                        .add(List.of(
+                                Cell.of(Wording.time(entry.getAuditTime())),
+                                Cell.of(who(entry)),
+                                Cell.of(command(entry)),
+                                Cell.of(changes(entry))));
+            } else {
+                printer.streamed(entry);
+            }
+        }
+    }
+
+    private static String command(AuditEntry entry) {
+        return entry.getReverts().isEmpty()
+                ? entry.getCommand()
+                : entry.getCommand() + " (reverts " + entry.getReverts().replaceFirst("-.*", "") + ")";
+    }
+
+    private static String who(AuditEntry entry) {
+        return entry.getIdentity().isEmpty() ? "the brokers" : entry.getIdentity();
+    }
+
+    /** The changed values if they fit on a line; otherwise only the affected objects. */
+    private static String changes(AuditEntry entry) {
+        Map<String, List<AuditEntry.Change>> byObject = entry.getChangesList().stream()
+                .collect(Collectors.groupingBy(AuditEntry.Change::getObject, LinkedHashMap::new, Collectors.toList()));
+        boolean isShort = entry.getChangesCount() <= MAX_PER_LINE;
+        String summary = byObject.entrySet().stream()
+                .limit(MAX_PER_LINE)
+                .map(changed -> changed.getKey() + (isShort ? texts(changed.getValue()) : ""))
+                .collect(Collectors.joining("; "));
+        int others = byObject.size() - MAX_PER_LINE;
+        if (entry.getHasMore()) {
+            return summary + " and more";
+        }
+        return others > 0 ? summary + " and " + others + " more" : summary;
+    }
+
+    private static String texts(List<AuditEntry.Change> changes) {
+        return changes.stream().map(AuditTable::text).collect(Collectors.joining(", ", " ", ""));
+    }
+
+    private static String text(AuditEntry.Change change) {
+        return change.getField() + " " + value(change.getField(), change.getBefore()) + " -> "
+                + value(change.getField(), change.getAfter());
+    }
+
+    private static String value(String field, String value) {
+        return value.isEmpty() ? "''" : AuditText.of(field, value);
+    }
+}

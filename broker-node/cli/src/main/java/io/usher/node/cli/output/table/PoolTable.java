@@ -1,0 +1,133 @@
+package io.usher.node.cli.output.table;
+
+import io.usher.node.cli.output.Column;
+import io.usher.node.cli.output.RouteText;
+import io.usher.node.cli.output.TableLayout;
+import io.usher.node.cli.output.Wording;
+import io.usher.proto.v1.Counter;
+import io.usher.proto.v1.CounterWeights;
+import io.usher.proto.v1.Pool;
+import io.usher.proto.v1.ReconnectMatch;
+import io.usher.proto.v1.SeatCost;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Pools in tables. */
+public final class PoolTable {
+    private static final TableLayout<Pool> VIEW = new TableLayout<>(
+            Pool::getName,
+            List.of(
+                    Column.of("NAME", pool -> Wording.id(pool.getName())),
+                    Column.of("METHOD", pool -> Wording.word(pool.getMethod())),
+                    Column.of("HOSTS", pool -> Integer.toString(pool.getHostCount())),
+                    Column.of("SESSIONS", pool -> Integer.toString(pool.getSessionCount())),
+                    Column.of("SEATS", pool -> Long.toString(pool.getSeatCount())),
+                    Column.wide("COUNTERS", PoolTable::counters),
+                    Column.wide("SEAT-COST", PoolTable::seatCost),
+                    Column.wide("ONE-PER-USER", pool -> pool.getOneSessionPerUser() ? "yes" : "no"),
+                    Column.wide("RECONNECT", PoolTable::reconnect),
+                    Column.wide(
+                            "USER-LIMIT",
+                            pool -> Wording.limit(pool.getUserSessionLimit(), pool.getOverUserSessionLimit())),
+                    Column.wide("SHARING", pool -> pool.getSessionSharing() ? "yes" : "no"),
+                    Column.wide("DEDICATED", pool -> Wording.word(pool.getDedicated())),
+                    Column.wide("PRELAUNCH", pool -> Wording.span(pool.getPrelaunchHold())),
+                    Column.wide(
+                            "UNBOUND-AFTER", pool -> Wording.timeout(pool.hasBindingUnused(), pool.getBindingUnused())),
+                    Column.wide("MIN-OPEN", pool -> Integer.toString(pool.getMinOpenHosts())),
+                    Column.wide("HOST-WEIGHT", pool -> Wording.limit(pool.getHostWeight() > 0, pool.getHostWeight())),
+                    Column.wide(
+                            "MAX-PER-HOST",
+                            pool -> Wording.limit(pool.getMaxSessionsPerHost() > 0, pool.getMaxSessionsPerHost())),
+                    Column.wide(
+                            "PENDING-LIMIT",
+                            pool -> Wording.limit(pool.hasPendingLogonLimit(), pool.getPendingLogonLimit())),
+                    Column.wide("TICKET", pool -> Wording.span(pool.getTicketLifetime())),
+                    Column.wide("AUTOSCALE", PoolTable::autoscale),
+                    Column.wide("ROUTES", pool -> RouteText.of(pool.getRoutesList())),
+                    Column.wide("LINGER", pool -> Wording.timeout(pool.hasLingerTimeout(), pool.getLingerTimeout())),
+                    Column.wide(
+                            "DISCONNECTED",
+                            pool -> Wording.timeout(pool.hasDisconnectedTimeout(), pool.getDisconnectedTimeout())),
+                    Column.wide("ETAG", Pool::getEtag),
+                    Column.of("DESCRIPTION", Pool::getDescription)));
+
+    private static final TableLayout<Pool> SETTINGS = VIEW.without("HOSTS", "SESSIONS", "SEATS", "SEAT-COST");
+
+    private static final int DEFAULT_WEIGHT = 100;
+
+    private PoolTable() {}
+
+    public static TableLayout<Pool> view() {
+        return VIEW;
+    }
+
+    /** For responses to changes, which carry no counts. */
+    public static TableLayout<Pool> settings() {
+        return SETTINGS;
+    }
+
+    private static String reconnect(Pool pool) {
+        return pool.getReconnectMatch() == ReconnectMatch.RECONNECT_MATCH_UNSPECIFIED
+                ? "inherit"
+                : Wording.word(pool.getReconnectMatch());
+    }
+
+    /** As {@code 0.12 processors, 340.0 MiB}; nothing before hosts have shown it. */
+    private static String seatCost(Pool pool) {
+        SeatCost cost = pool.getSeatCost();
+        List<String> parts = new ArrayList<>();
+        if (cost.getProcessorMillionths() > 0) {
+            parts.add(String.format(Locale.ROOT, "%.3f processors", cost.getProcessorMillionths() / 1_000_000.0));
+        }
+        if (cost.getMemoryBytes() > 0) {
+            parts.add(Wording.bytes(cost.getMemoryBytes()));
+        }
+        new TreeMap<>(cost.getCustomMap()).forEach((counter, shares) -> parts.add(counter + " " + shares(shares)));
+        return parts.isEmpty() ? "-" : String.join(", ", parts);
+    }
+
+    /** For counters of unknown units. */
+    private static String shares(int thousandths) {
+        return String.format(Locale.ROOT, "%.2f", thousandths / 1000.0);
+    }
+
+    private static String autoscale(Pool pool) {
+        return pool.getAutoscaleMaxHosts() == 0
+                ? "off"
+                : pool.getAutoscaleMinHosts() + "-" + pool.getAutoscaleMaxHosts() + " hosts, up at "
+                        + pool.getScaleUpPercent() + "%, down at " + pool.getScaleDownPercent() + "%, after "
+                        + Wording.span(pool.getScaleHoldTime());
+    }
+
+    private static String counters(Pool pool) {
+        return pool.getCountersCount() == 0
+                ? "all"
+                : Stream.concat(
+                                pool.getCountersList().stream()
+                                        .map(counter ->
+                                                Wording.word(counter) + weight(counter, pool.getCounterWeights())),
+                                pool.getCustomCountersList().stream()
+                                        .map(custom -> custom.getName() + weight(custom.getWeight())))
+                        .collect(Collectors.joining(","));
+    }
+
+    /** As the option takes it: {@code =200}; empty for a weight that is as usual. */
+    private static String weight(Counter counter, CounterWeights weights) {
+        int weight = switch (counter) {
+            case COUNTER_SESSIONS -> weights.getSessions();
+            case COUNTER_MEMORY -> weights.getMemory();
+            case COUNTER_CPU -> weights.getCpu();
+            case COUNTER_UNSPECIFIED, UNRECOGNIZED -> 0;
+        };
+        return weight(weight);
+    }
+
+    private static String weight(int weight) {
+        return weight == 0 || weight == DEFAULT_WEIGHT ? "" : "=" + weight;
+    }
+}

@@ -1,0 +1,288 @@
+package io.usher.node.cli.settings;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.FailureText;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.output.ChangeVerb;
+import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.settings.PlannedChange.FollowUp;
+import io.usher.node.config.option.RawValue;
+import io.usher.proto.v1.ChangeSettingsRequest;
+import io.usher.proto.v1.SettingsChange;
+import io.usher.proto.v1.SettingsChange.Result;
+import io.usher.proto.v1.SettingsServiceGrpc;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Executes a plan: atomically if the site supports that, and otherwise change by change, after a dry run of each.
+ * Follow-ups always get such a dry run, and come last.
+ */
+public final class ChangeRun {
+
+    /** Most changes that a site makes together. */
+    static final int MAX_CHANGES = 2_000;
+
+    /** Largest size of those changes: 1 MiB, less the request around them. */
+    static final int MAX_BYTES = (1 << 20) - 5 * MAX_CHANGES;
+
+    private static final Pattern PLACE = Pattern.compile("changes\\[(\\d+)](?:\\.(.*))?");
+
+    private final List<PlannedChange> plan;
+    private final BrokerClient broker;
+
+    private ChangeRun(List<PlannedChange> plan, BrokerClient broker) {
+        this.plan = plan;
+        this.broker = broker;
+    }
+
+    /**
+     * A change that the site refuses.
+     *
+     * @param place its location in a settings file; empty if it comes from none
+     */
+    public record Refused(PlannedChange change, String place, String why) {
+
+        /** A fault of the object, or of one of its fields as in pool.ticket_lifetime. */
+        private static Refused of(PlannedChange change, String field, String why) {
+            String name = field.substring(field.lastIndexOf('.') + 1);
+            return new Refused(change, change.lines().getOrDefault(name, change.place()), why);
+        }
+
+        @Override
+        public String toString() {
+            return RawValue.visible(
+                    (place.isEmpty() ? "" : place + ": ") + change.change().getObject() + ": " + why);
+        }
+    }
+
+    /**
+     * What became of a plan.
+     *
+     * @param changes all of them, with their results
+     * @param refused those that the site refuses, as far as they are known
+     * @param failure why the plan was not carried out
+     * @param isTogether whether the site makes all changes or none
+     */
+    public record Outcome(
+            List<SettingsChange> changes,
+            List<Refused> refused,
+            Optional<CallFailedException> failure,
+            boolean isTogether) {
+        public Outcome {
+            changes = List.copyOf(changes);
+            refused = List.copyOf(refused);
+        }
+
+        /** What to say where the site changes one object after the other; empty where it makes all changes or none. */
+        public Optional<String> remark() {
+            return isTogether || failure.isPresent()
+                    ? Optional.empty()
+                    : Optional.of("The site applies these changes one by one; applying them atomically needs feature"
+                            + " level 3: see 'usher site upgrade'");
+        }
+
+        /** Tells a person how many objects were created, updated or deleted, if any. */
+        public void summarize(Printer printer, ChangeVerb verb) {
+            long count = changes.stream()
+                    .filter(change -> switch (change.getChange()) {
+                        case CHANGE_CREATE, CHANGE_UPDATE, CHANGE_DELETE -> true;
+                        default -> false;
+                    })
+                    .count();
+            if (count > 0) {
+                printer.summary(verb, "the settings; " + count + (count == 1 ? " object" : " objects") + " affected");
+            }
+        }
+
+        /** Throws if the plan was not carried out, with every change that stands in the way. */
+        public void requireDone(String cannot) {
+            if (failure.isEmpty()) {
+                return;
+            }
+            if (refused.isEmpty()) {
+                throw failure.get();
+            }
+            String lines = refused.stream()
+                    .map(change -> System.lineSeparator() + "  " + change)
+                    .collect(Collectors.joining());
+            boolean isUntouched = changes.stream().noneMatch(change -> change.getResult() == Result.RESULT_DONE);
+            throw new CommandFailedException(
+                    ExitCode.of(failure.get().details()),
+                    cannot,
+                    isUntouched ? "nothing was changed" : "the table shows what was changed",
+                    "the site refuses this:" + lines);
+        }
+    }
+
+    /**
+     * Carries it out; a dry run gets the same verdict.
+     *
+     * @param requestId the id under which it can be repeated; empty for a new one
+     */
+    public static Outcome of(List<PlannedChange> plan, BrokerClient broker, Optional<String> requestId) {
+        ChangeRun run = new ChangeRun(plan, broker);
+        String id = requestId.orElseGet(() -> UUID.randomUUID().toString());
+        Optional<Outcome> refusal = run.tryEach(step -> step.followUp().map(FollowUp::trial));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Outcome first = run.together(id);
+        return first.failure().isPresent() || broker.settings().isDryRun() ? first : run.followUp(first, id);
+    }
+
+    /** The bytes that the changes of a plan take in one request. */
+    static long size(List<PlannedChange> plan) {
+        return plan.stream()
+                .flatMap(step -> step.request().stream())
+                .mapToLong(Message::getSerializedSize)
+                .sum();
+    }
+
+    private Outcome together(String requestId) {
+        List<PlannedChange> changing =
+                plan.stream().filter(step -> step.request().isPresent()).toList();
+        if (changing.isEmpty()) {
+            return new Outcome(done(), List.of(), Optional.empty(), true);
+        }
+        try {
+            broker.call(
+                    SettingsServiceGrpc.getChangeSettingsMethod(),
+                    ChangeSettingsRequest.newBuilder()
+                            .addAllChanges(changing.stream()
+                                    .map(step -> step.request().orElseThrow())
+                                    .toList())
+                            .build());
+            return new Outcome(done(), List.of(), Optional.empty(), true);
+        } catch (CallFailedException e) {
+            if (isUnsupported(e.details().decisive())) {
+                return oneByOne(requestId);
+            }
+            boolean isUnknown = e.details().openRequest().isPresent();
+            List<Refused> refused = refusals(changing, e.details().decisive());
+            return new Outcome(
+                    results(refused, isUnknown ? Result.RESULT_UNSPECIFIED : Result.RESULT_NOT_TRIED),
+                    refused,
+                    Optional.of(e),
+                    true);
+        }
+    }
+
+    private static boolean isUnsupported(Failure failure) {
+        return failure.code() == Status.Code.UNIMPLEMENTED
+                || failure.reason().equals(Optional.of("FEATURE_LEVEL_TOO_LOW"));
+    }
+
+    /** The site names each change by its place in the request. */
+    private static List<Refused> refusals(List<PlannedChange> asked, Failure failure) {
+        List<Refused> refused = new ArrayList<>();
+        for (Failure.FieldFault fault : failure.fields()) {
+            Matcher place = PLACE.matcher(fault.field());
+            if (place.matches()) {
+                String field = place.group(2) == null ? "" : place.group(2);
+                refused.add(Refused.of(asked.get(Integer.parseInt(place.group(1))), field, fault.description()));
+            }
+        }
+        String first = failure.metadata().get("change");
+        if (refused.isEmpty() && first != null) {
+            refused.add(Refused.of(asked.get(Integer.parseInt(first)), "", failure.message()));
+        }
+        return refused;
+    }
+
+    /** The changes when all were made, or would be. */
+    private List<SettingsChange> done() {
+        return results(List.of(), broker.settings().isDryRun() ? Result.RESULT_UNSPECIFIED : Result.RESULT_DONE);
+    }
+
+    private List<SettingsChange> results(List<Refused> refused, Result others) {
+        List<PlannedChange> ended = refused.stream().map(Refused::change).toList();
+        return plan.stream()
+                .map(step -> !step.isSent()
+                        ? step.change()
+                        : step.change().toBuilder()
+                                .setResult(ended.contains(step) ? Result.RESULT_FAILED : others)
+                                .build())
+                .toList();
+    }
+
+    private Outcome oneByOne(String requestId) {
+        Function<PlannedChange, Optional<Message>> requests =
+                step -> step.request().map(Changes::request);
+        return tryEach(requests)
+                .orElseGet(() -> broker.settings().isDryRun()
+                        ? new Outcome(done(), List.of(), Optional.empty(), false)
+                        : makeEach(requests, requestId, Result.RESULT_NOT_TRIED));
+    }
+
+    private Outcome followUp(Outcome first, String requestId) {
+        Outcome second =
+                makeEach(step -> step.followUp().map(FollowUp::request), requestId + " follow-up", Result.RESULT_DONE);
+        return second.failure().isPresent() ? second : first;
+    }
+
+    /** The outcome if the site would refuse one of the requests. */
+    private Optional<Outcome> tryEach(Function<PlannedChange, Optional<Message>> requests) {
+        return SettingsDryRun.of(plan, requests, broker).map(trial -> {
+            List<Refused> refused = List.of(refused(trial.change(), trial.failure()));
+            return new Outcome(results(refused, Result.RESULT_NOT_TRIED), refused, Optional.of(trial.failure()), false);
+        });
+    }
+
+    /** @param others the result of the changes that have no such request */
+    private Outcome makeEach(Function<PlannedChange, Optional<Message>> requests, String requestId, Result others) {
+        List<SettingsChange> results = new ArrayList<>();
+        List<Refused> ended = new ArrayList<>();
+        Optional<CallFailedException> failure = Optional.empty();
+        for (PlannedChange step : plan) {
+            SettingsChange.Builder change = step.change().toBuilder();
+            Optional<Message> request = requests.apply(step);
+            if (request.isPresent() && failure.isPresent()) {
+                change.setResult(Result.RESULT_NOT_TRIED);
+            } else if (request.isPresent()) {
+                failure = make(request.get(), requestId + " " + step.change().getObject());
+                failure.ifPresent(refusal -> ended.add(refused(step, refusal)));
+                change.setResult(failure.isPresent() ? Result.RESULT_FAILED : Result.RESULT_DONE);
+            } else if (step.isSent()) {
+                change.setResult(others);
+            }
+            results.add(change.build());
+        }
+        return new Outcome(results, ended, failure, false);
+    }
+
+    private static Refused refused(PlannedChange step, CallFailedException failure) {
+        return failure.details().decisive().fields().stream()
+                .findFirst()
+                .map(fault -> Refused.of(step, fault.field(), fault.description()))
+                .orElseGet(() -> Refused.of(step, "", FailureText.why(failure.details())));
+    }
+
+    /** @param name gives each object its own id, and the same one when the run is repeated under its request id */
+    private Optional<CallFailedException> make(Message request, String name) {
+        String id =
+                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+        try {
+            Changes.send(
+                    request.toBuilder()
+                            .setField(request.getDescriptorForType().findFieldByName("request_id"), id)
+                            .build(),
+                    broker);
+            return Optional.empty();
+        } catch (CallFailedException e) {
+            return Optional.of(e);
+        }
+    }
+}

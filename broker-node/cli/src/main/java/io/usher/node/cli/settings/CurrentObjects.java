@@ -1,0 +1,90 @@
+package io.usher.node.cli.settings;
+
+import com.google.protobuf.Message;
+import io.usher.node.cli.PageReader;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.output.table.RoleGrantTable;
+import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GetSiteRequest;
+import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.ListFoldersRequest;
+import io.usher.proto.v1.ListHostsRequest;
+import io.usher.proto.v1.ListNotificationRulesRequest;
+import io.usher.proto.v1.ListPoolsRequest;
+import io.usher.proto.v1.ListResourcesRequest;
+import io.usher.proto.v1.ListRoleGrantsRequest;
+import io.usher.proto.v1.ListSchedulesRequest;
+import io.usher.proto.v1.NotificationServiceGrpc;
+import io.usher.proto.v1.PoolServiceGrpc;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.RoleGrant;
+import io.usher.proto.v1.RoleServiceGrpc;
+import io.usher.proto.v1.ScheduleServiceGrpc;
+import io.usher.proto.v1.SiteServiceGrpc;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The objects that a site has at present. */
+final class CurrentObjects {
+
+    private CurrentObjects() {}
+
+    /** All objects of a kind by name, in the order in which the site tells them. */
+    static Map<String, Message> of(SettingsKind kind, BrokerClient broker) {
+        Map<String, Message> objects = new LinkedHashMap<>();
+        list(kind, broker).forEach(object -> objects.put(nameOf(object), object));
+        return objects;
+    }
+
+    static String nameOf(Message object) {
+        return object instanceof RoleGrant grant
+                ? "roles/" + RoleGrantTable.word(grant.getRole()) + " " + grant.getIdentity()
+                : (String) object.getField(object.getDescriptorForType().findFieldByName("name"));
+    }
+
+    private static List<? extends Message> list(SettingsKind kind, BrokerClient broker) {
+        PageReader pages = new PageReader();
+        return switch (kind) {
+            case SITE ->
+                List.of(broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
+                        .getSite());
+            case FOLDERS -> {
+                var all = ListFoldersRequest.getDefaultInstance();
+                yield pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), all)
+                        .getFoldersList();
+            }
+            case POOLS -> {
+                var all = ListPoolsRequest.getDefaultInstance();
+                yield pages.read(broker, PoolServiceGrpc.getListPoolsMethod(), all)
+                        .getPoolsList();
+            }
+            case RESOURCES -> {
+                var all = ListResourcesRequest.getDefaultInstance();
+                yield pages.read(broker, ResourceServiceGrpc.getListResourcesMethod(), all)
+                        .getResourcesList();
+            }
+            case SCHEDULES, NOTIFICATIONS, ROLES, HOSTS -> others(kind, broker, pages);
+        };
+    }
+
+    private static List<? extends Message> others(SettingsKind kind, BrokerClient broker, PageReader pages) {
+        if (kind == SettingsKind.SCHEDULES) {
+            var all = ListSchedulesRequest.getDefaultInstance();
+            return pages.read(broker, ScheduleServiceGrpc.getListSchedulesMethod(), all)
+                    .getSchedulesList();
+        }
+        if (kind == SettingsKind.NOTIFICATIONS) {
+            var all = ListNotificationRulesRequest.getDefaultInstance();
+            return pages.read(broker, NotificationServiceGrpc.getListNotificationRulesMethod(), all)
+                    .getRulesList();
+        }
+        if (kind == SettingsKind.ROLES) {
+            var all = ListRoleGrantsRequest.getDefaultInstance();
+            return pages.read(broker, RoleServiceGrpc.getListRoleGrantsMethod(), all)
+                    .getGrantsList();
+        }
+        return pages.read(broker, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
+                .getHostsList();
+    }
+}

@@ -1,0 +1,70 @@
+package io.usher.node.cli.settings;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
+import io.usher.proto.v1.RoleGrant;
+import io.usher.proto.v1.SettingsExport;
+import io.usher.proto.v1.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the export of another site with a site: whole objects, which replace the present ones. */
+final class ExportDiff implements DesiredSettings {
+    private final Map<SettingsKind, List<? extends Message>> objects;
+
+    ExportDiff(SettingsExport export) {
+        this.objects = Map.of(
+                SettingsKind.SITE, List.of(export.getSite()),
+                SettingsKind.FOLDERS, export.getFoldersList(),
+                SettingsKind.POOLS, export.getPoolsList(),
+                SettingsKind.RESOURCES, export.getResourcesList(),
+                SettingsKind.SCHEDULES, export.getSchedulesList(),
+                SettingsKind.ROLES, export.getRoleGrantsList());
+    }
+
+    /** The kinds that an export has. */
+    Set<SettingsKind> kinds() {
+        return objects.keySet();
+    }
+
+    @Override
+    public List<ObjectDiff> compare(SettingsKind kind, Map<String, Message> present) {
+        return objects.getOrDefault(kind, List.of()).stream()
+                .map(object -> diff(SettingsSource.plain(object), present.get(CurrentObjects.nameOf(object))))
+                .toList();
+    }
+
+    private static ObjectDiff diff(Message object, @Nullable Message present) {
+        // The name of a grant is all there is to it.
+        if (present == null || object instanceof RoleGrant) {
+            return new ObjectDiff(object, Changes.ALL, List.of(), List.of(), "", Map.of());
+        }
+        FieldDescriptor etag = object.getDescriptorForType().findFieldByName("etag");
+        Message guarded =
+                object.toBuilder().setField(etag, present.getField(etag)).build();
+        // A site of a later version may have fields that the other one cannot change; it says which.
+        FieldMask mask = object instanceof Site ? settableOfSite() : Changes.ALL;
+        return new ObjectDiff(
+                guarded, mask, differences(object, SettingsSource.plain(present)), List.of(), "", Map.of());
+    }
+
+    private static List<String> differences(Message one, Message other) {
+        return one.getDescriptorForType().getFields().stream()
+                .filter(field -> !one.getField(field).equals(other.getField(field))
+                        || (!field.isRepeated() && one.hasField(field) != other.hasField(field)))
+                .map(FieldDescriptor::getName)
+                .toList();
+    }
+
+    /** Not the display name: it tells this site from the other one. */
+    private static FieldMask settableOfSite() {
+        FieldMask.Builder mask = FieldMask.newBuilder();
+        Site.getDescriptor().getFields().stream()
+                .filter(field -> !SettingsSource.isOwn(field) && field.getNumber() != Site.NAME_FIELD_NUMBER)
+                .forEach(field -> mask.addPaths(field.getName()));
+        return mask.build();
+    }
+}

@@ -1,0 +1,65 @@
+package io.usher.node.cli.settings;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.usher.client.CallFailedException;
+import io.usher.client.Failure;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.output.Wording;
+import io.usher.proto.v1.SettingsChange.Change;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Asks a site whether it would take every change of a plan, one by one, before the first one is made. */
+final class SettingsDryRun {
+
+    private SettingsDryRun() {}
+
+    /** The first change that the site refuses. */
+    record Refused(PlannedChange change, CallFailedException failure) {}
+
+    /**
+     * Tries every change; empty when the site would take them all.
+     *
+     * @param requests picks the request of a change that is tried
+     */
+    static Optional<Refused> of(
+            List<PlannedChange> plan, Function<PlannedChange, Optional<Message>> requests, BrokerClient broker) {
+        Set<String> planned = new HashSet<>();
+        try (BrokerClient trial = broker.asDryRun()) {
+            for (PlannedChange step : plan) {
+                Optional<CallFailedException> failure =
+                        requests.apply(step).flatMap(request -> failure(request, trial, planned));
+                if (failure.isPresent()) {
+                    return Optional.of(new Refused(step, failure.get()));
+                }
+                if (step.change().getChange() == Change.CHANGE_CREATE) {
+                    planned.add(step.change().getObject());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<CallFailedException> failure(Message request, BrokerClient trial, Set<String> planned) {
+        try {
+            Changes.send(request, trial);
+            return Optional.empty();
+        } catch (CallFailedException e) {
+            Failure failure = e.details().decisive();
+            // A broker of release 0.1.0 says nothing beforehand.
+            boolean isNoVerdict = failure.code() == Status.Code.UNIMPLEMENTED || misses(failure, planned);
+            return isNoVerdict ? Optional.empty() : Optional.of(e);
+        }
+    }
+
+    /** A dry run creates nothing, so an object that an earlier step would create is not found. */
+    private static boolean misses(Failure failure, Set<String> planned) {
+        return failure.code() == Status.Code.NOT_FOUND
+                && failure.metadata().entrySet().stream()
+                        .anyMatch(named -> planned.contains(named.getKey() + "s/" + Wording.id(named.getValue())));
+    }
+}

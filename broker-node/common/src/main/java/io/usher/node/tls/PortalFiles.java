@@ -1,0 +1,29 @@
+package io.usher.node.tls;
+
+import java.nio.file.Path;
+
+/**
+ * The files of a portal's trusted certificates in a gateway's TLS directory. Key and chain share a file, so that they
+ * are replaced in one step.
+ */
+public record PortalFiles(Path directory) {
+
+    /** What an administrator installed. */
+    public Path installed() {
+        return directory.resolve("portal-installed.pem");
+    }
+
+    /** What an ACME CA issued. */
+    public Path acme() {
+        return directory.resolve("portal-acme.pem");
+    }
+
+    public Path acmeAccountKey() {
+        return directory.resolve("portal-acme-account.key");
+    }
+
+    /** Exists while the latest order has failed. */
+    public Path acmeFailure() {
+        return directory.resolve("portal-acme-failure.properties");
+    }
+}

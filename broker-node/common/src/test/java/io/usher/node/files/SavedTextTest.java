@@ -1,0 +1,50 @@
+package io.usher.node.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Encodings in which editors and shells save a text. */
+class SavedTextTest {
+    private static final String TEXT = "user: Müller\r\nnote: 日本\r\n";
+
+    private static byte[] saved(String mark, Charset charset, String text) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write((mark + text).getBytes(charset));
+        return out.toByteArray();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void isReadWithAndWithoutAByteOrderMark(String charset) throws IOException {
+        assertThat(SavedText.decode(saved("", Charset.forName(charset), TEXT))).isEqualTo(TEXT);
+        assertThat(SavedText.decode(saved("\uFEFF", Charset.forName(charset), TEXT)))
+                .isEqualTo(TEXT);
+    }
+
+    @Test
+    void isRefusedInAnotherEncodingWithTheLineAndTheCause() {
+        assertThatThrownBy(() -> SavedText.decode(saved("", StandardCharsets.ISO_8859_1, "a\r\nb\r\nMüller")))
+                .hasMessage("line 3: the byte 0xFC is not valid UTF-8, as in a file saved as Latin-1, Windows-1252"
+                        + " or ANSI; save it as UTF-8");
+    }
+
+    @Test
+    void isNoneInABinaryFile() {
+        assertThatThrownBy(() -> SavedText.decode("PK\3\4\nsheet\0\0".getBytes(StandardCharsets.UTF_8)))
+                .hasMessageStartingWith("line 2: this is not a text file");
+    }
+
+    @Test
+    void mayBeEmpty() throws IOException {
+        assertThat(SavedText.decode()).isEmpty();
+        assertThat(SavedText.decode((byte) 'a')).isEqualTo("a");
+    }
+}

@@ -1,0 +1,179 @@
+package io.usher.node.gateway.agentless;
+
+import io.usher.node.agent.AgentThreads;
+import io.usher.node.config.Address;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.process.KernelBootClock;
+import io.usher.node.rdp.AcceptedClients;
+import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.ListenerSettings;
+import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.Routing;
+import io.usher.node.ticket.Fingerprint;
+import io.usher.node.ticket.TicketCodec;
+import io.usher.node.ticket.TicketDecoding;
+import io.usher.node.wire.BrokerConnections;
+import io.usher.node.wire.BrokerSecurity;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The agentless hosts that this gateway proxies. It polls the brokers for agentless hosts, and takes on those that
+ * respond to RDP and that no other gateway proxies. All their users connect to one listener, which picks the host from
+ * the ticket.
+ */
+public final class AgentlessHosts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AgentlessHosts.class);
+    private static final Duration LOOK = Duration.ofSeconds(5);
+    /** A broker limits the streams of one connection. */
+    private static final int AGENTS_PER_CONNECTION = 50;
+
+    private final Settings settings;
+    private final AgentThreads threads = AgentThreads.start();
+    private final KernelBootClock clock = new KernelBootClock();
+    private final List<BrokerConnections> connections = new ArrayList<>();
+    private final Map<Fingerprint, ProxiedHost> served = new ConcurrentHashMap<>();
+    private final AgentlessHostQuery query;
+    private final RdpListener listener;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "agentless-hosts");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /**
+     * The settings of this part of a gateway.
+     *
+     * @param place where users connect
+     * @param brokers addresses of brokers, host:port
+     * @param security how the gateway authenticates to them
+     * @param accepted which clients are accepted
+     */
+    public record Settings(
+            GatewayConfig.Agentless place, List<String> brokers, BrokerSecurity security, AcceptedClients accepted) {
+        public Settings {
+            brokers = List.copyOf(brokers);
+        }
+    }
+
+    private AgentlessHosts(Settings settings) throws IOException {
+        this.settings = settings;
+        this.query = new AgentlessHostQuery(connection(), settings.brokers(), LOOK);
+        Address listen = settings.place().listen();
+        ListenerSettings.Limits limits = ListenerSettings.Limits.DEFAULT;
+        this.listener = RdpListener.open(
+                new InetSocketAddress(listen.host(), listen.port()),
+                settings.accepted(),
+                limits,
+                limits.waiting(),
+                this::direct);
+    }
+
+    /**
+     * Starts polling for agentless hosts.
+     *
+     * @throws IOException if the address cannot be listened on, or a file cannot be read
+     */
+    public static AgentlessHosts start(Settings settings) throws IOException {
+        AgentlessHosts hosts = new AgentlessHosts(settings);
+        hosts.timer.execute(hosts::look);
+        return hosts;
+    }
+
+    private CompletionStage<Direction> direct(Routing routing, InetSocketAddress client) {
+        if (!(routing instanceof Routing.Token token)
+                || !(TicketCodec.decode(token.text()) instanceof TicketDecoding.Decoded decoded)) {
+            return CompletableFuture.completedFuture(new Direction.Away("no_ticket", ""));
+        }
+        ProxiedHost host = served.get(decoded.ticket().host());
+        return host == null
+                ? CompletableFuture.completedFuture(new Direction.Away("other_host", ""))
+                : host.router().direct(routing, client);
+    }
+
+    /** Runs on the timer, as everything below. */
+    private void look() {
+        served.values().forEach(ProxiedHost::look);
+        query.run()
+                .whenCompleteAsync(
+                        (hosts, failure) -> {
+                            if (failure == null) {
+                                take(hosts);
+                            } else {
+                                LOG.debug("could not list agentless hosts", failure);
+                            }
+                            var unused = timer.schedule(this::look, LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                        },
+                        timer);
+    }
+
+    private void take(List<ListedHost> hosts) {
+        List<ListedHost> free =
+                hosts.stream().filter(host -> !isSpokenForElsewhere(host)).toList();
+        served.values().removeIf(host -> {
+            boolean isOver = host.isSilent() || free.stream().noneMatch(host.listed()::isAs);
+            if (isOver) {
+                host.close();
+            }
+            return isOver;
+        });
+        for (ListedHost host : free) {
+            if (!served.containsKey(ProxiedHost.fingerprint(host))) {
+                var unused = ProxiedHost.answers(host).thenAcceptAsync(answers -> takeOn(host, answers), timer);
+            }
+        }
+    }
+
+    /** The latest gateway to register for a host is the one that proxies it. */
+    private boolean isSpokenForElsewhere(ListedHost host) {
+        String here = settings.place().advertise().toString();
+        return host.speaker().filter(speaker -> !speaker.equals(here)).isPresent();
+    }
+
+    private void takeOn(ListedHost host, boolean answers) {
+        if (!answers || served.containsKey(ProxiedHost.fingerprint(host))) {
+            return;
+        }
+        try {
+            ProxiedHost begun = new ProxiedHost(
+                    host,
+                    new ProxiedHost.CommandEnvironment(
+                            settings.place().advertise().toString(), settings.brokers(), connection(), threads, clock));
+            served.put(ProxiedHost.fingerprint(host), begun);
+            begun.start();
+            LOG.info("proxying agentless host={} at {}", host.id(), host.address());
+        } catch (IOException e) {
+            LOG.warn("cannot proxy agentless host={}", host.id(), e);
+        }
+    }
+
+    private BrokerConnections connection() throws IOException {
+        int needed = served.size() / AGENTS_PER_CONNECTION + 1;
+        while (connections.size() < needed) {
+            connections.add(settings.security().connections("usher-gateway"));
+        }
+        return connections.get(needed - 1);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        listener.close();
+        served.values().forEach(ProxiedHost::close);
+        threads.close();
+        connections.forEach(BrokerConnections::close);
+    }
+}

@@ -1,0 +1,25 @@
+package io.usher.node.gateway.agentless;
+
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.PoolId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An agentless host, as the brokers list it.
+ *
+ * @param address where it serves RDP, host:port
+ * @param speaker where the gateway that proxies it accepts users, host:port; empty if none does
+ * @param sessions users of its sessions, by the names that gateways gave the sessions
+ */
+public record ListedHost(
+        HostId id, PoolId pool, String address, Optional<String> speaker, Map<String, String> sessions) {
+    public ListedHost {
+        sessions = Map.copyOf(sessions);
+    }
+
+    /** Whether it is the same machine in the same pool, regardless of its current state. */
+    public boolean isAs(ListedHost other) {
+        return id.equals(other.id) && pool.equals(other.pool) && address.equals(other.address);
+    }
+}

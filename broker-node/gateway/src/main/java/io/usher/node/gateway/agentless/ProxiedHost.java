@@ -1,0 +1,195 @@
+package io.usher.node.gateway.agentless;
+
+import io.usher.core.model.security.UserName;
+import io.usher.node.agent.Agent;
+import io.usher.node.agent.AgentQuestions;
+import io.usher.node.agent.AgentSettings;
+import io.usher.node.agent.AgentThreads;
+import io.usher.node.agent.Entry;
+import io.usher.node.agent.load.UnknownLoadSource;
+import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.logon.SessionHostCertificate;
+import io.usher.node.agent.session.ProxiedSessions;
+import io.usher.node.config.Address;
+import io.usher.node.process.BootClock;
+import io.usher.node.rdp.Admission;
+import io.usher.node.rdp.ConnectionListener;
+import io.usher.node.rdp.HostProbe;
+import io.usher.node.rdp.HostRouter;
+import io.usher.node.rdp.TicketPolicy;
+import io.usher.node.ticket.Fingerprint;
+import io.usher.node.wire.BrokerConnections;
+import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An agentless host for which the gateway acts as the agent. Its sessions are the connections that the gateway
+ * forwards. Thread-safe.
+ */
+final class ProxiedHost implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProxiedHost.class);
+    /** An RDP server under load may take seconds to answer. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** A session exists as soon as its user is connected. */
+    private static final AgentSettings.Timing TIMING = new AgentSettings.Timing(
+            AgentSettings.Timing.DEFAULT.observe(),
+            AgentSettings.Timing.DEFAULT.redemption(),
+            Duration.ofSeconds(2),
+            AgentSettings.Timing.DEFAULT.inventory());
+    /** Consecutive failed probes after which the gateway stops proxying the host, so that it becomes lost. */
+    private static final int MAX_SILENCES = 3;
+
+    private final ListedHost listed;
+    private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
+    private final Agent agent;
+    private final HostRouter router;
+    private final AtomicInteger silences = new AtomicInteger();
+
+    /**
+     * What all proxied hosts share.
+     *
+     * @param endpoint where its users connect, host:port
+     */
+    record CommandEnvironment(
+            String endpoint,
+            List<String> brokers,
+            BrokerConnections connections,
+            AgentThreads threads,
+            BootClock clock) {
+        CommandEnvironment {
+            brokers = List.copyOf(brokers);
+        }
+    }
+
+    /** Starts from the sessions that the brokers know, so that users can reconnect to them. */
+    ProxiedHost(ListedHost listed, CommandEnvironment surroundings) {
+        this.listed = listed;
+        listed.sessions().forEach((key, user) -> sessions.adopt(key, new UserName(user)));
+        AgentSettings settings = new AgentSettings(
+                new AgentSettings.ProposedHost(listed.id(), listed.pool(), surroundings.endpoint(), 0, 0),
+                surroundings.brokers(),
+                TIMING);
+        Address server = Address.parse(listed.address());
+        LogonAnswers logons = LogonAnswers.withoutAccounts(
+                new SessionHostCertificate(server.host(), server.port(), surroundings.clock()));
+        this.agent = new Agent(
+                settings,
+                new Agent.Parts(
+                        sessions,
+                        new UnknownLoadSource(),
+                        surroundings.clock(),
+                        surroundings.connections(),
+                        new AgentQuestions(Optional.of(logons), Optional.empty())),
+                surroundings.threads());
+        this.router = new HostRouter(unresolved(listed), new Entrance(), TIMEOUT);
+    }
+
+    /** Returns the name of the host in tickets. */
+    static Fingerprint fingerprint(ListedHost host) {
+        return Fingerprint.of(host.id().value());
+    }
+
+    /** Returns whether an RDP server answers at its address. */
+    static CompletableFuture<Boolean> answers(ListedHost host) {
+        return HostProbe.of(unresolved(host), TIMEOUT);
+    }
+
+    /** Left to each connection, since the host name may resolve to a new address. */
+    private static InetSocketAddress unresolved(ListedHost host) {
+        Address address = Address.parse(host.address());
+        return InetSocketAddress.createUnresolved(address.host(), address.port());
+    }
+
+    void start() {
+        agent.start();
+    }
+
+    ListedHost listed() {
+        return listed;
+    }
+
+    HostRouter router() {
+        return router;
+    }
+
+    /** Probes the host. */
+    void look() {
+        var unused = answers(listed).thenAccept(answers -> {
+            if (answers) {
+                silences.set(0);
+            } else if (silences.incrementAndGet() == MAX_SILENCES) {
+                LOG.warn("host={} at {} does not respond to RDP", listed.id(), listed.address());
+            }
+        });
+    }
+
+    /** Whether it has stopped answering. */
+    boolean isSilent() {
+        return silences.get() >= MAX_SILENCES;
+    }
+
+    @Override
+    public void close() {
+        agent.close();
+    }
+
+    /** Admits users by their tickets, and tracks their connections. */
+    private final class Entrance implements TicketPolicy {
+
+        @Override
+        public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
+            return agent.admit(token).thenApply(this::admission);
+        }
+
+        private Admission admission(Entry entry) {
+            if (!(entry instanceof Entry.Granted granted)) {
+                return new Admission.Refused(((Entry.Denied) entry).reason());
+            }
+            agent.connected(granted.session());
+            // Without an answer of the brokers the agent does not know the user.
+            Optional<ProxiedSessions.Connection> connection =
+                    granted.user().map(user -> sessions.arrived(new UserName(user)));
+            return new Admission.Admitted(granted.session().toString(), new Follower(granted, connection));
+        }
+
+        @Override
+        public void turnedAway(String token) {
+            agent.turnAway(token);
+        }
+    }
+
+    private final class Follower implements ConnectionListener {
+        private final Entry.Granted entry;
+        private final Optional<ProxiedSessions.Connection> connection;
+
+        Follower(Entry.Granted entry, Optional<ProxiedSessions.Connection> connection) {
+            this.entry = entry;
+            this.connection = connection;
+        }
+
+        @Override
+        public CompletionStage<Void> end() {
+            return connection.map(ProxiedSessions.Connection::end).orElseGet(CompletableFuture::new);
+        }
+
+        @Override
+        public void foundNobody() {
+            agent.foundNobody(entry);
+        }
+
+        @Override
+        public void left(boolean wasAnswered) {
+            connection.ifPresent(sessions::left);
+            agent.left(entry, wasAnswered);
+        }
+    }
+}

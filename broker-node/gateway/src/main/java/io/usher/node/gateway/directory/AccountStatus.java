@@ -1,0 +1,43 @@
+package io.usher.node.gateway.directory;
+
+import com.unboundid.ldap.sdk.Entry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * How directories mark an account that an administrator has closed. A lockout after wrong passwords does not count,
+ * since anyone can cause one.
+ */
+final class AccountStatus {
+    private static final String CONTROL = "userAccountControl";
+    private static final String EXPIRES = "accountExpires";
+    /** 389 Directory Server and FreeIPA. */
+    private static final String LOCK = "nsAccountLock";
+    /** The password policy of OpenLDAP. */
+    private static final String LOCKED_TIME = "pwdAccountLockedTime";
+
+    static final List<String> ATTRIBUTES = List.of(CONTROL, EXPIRES, LOCK, LOCKED_TIME);
+
+    private static final long DISABLED = 0x2;
+    private static final String LOCKED_FOR_GOOD = "000001010000Z";
+    /** Active Directory counts in steps of 100 ns from 1601. */
+    private static final Instant WINDOWS_EPOCH = Instant.parse("1601-01-01T00:00:00Z");
+
+    private static final long STEPS_A_SECOND = 10_000_000;
+
+    private AccountStatus() {}
+
+    static boolean isClosed(Entry entry, Instant now) {
+        long expires = number(entry, EXPIRES);
+        return (number(entry, CONTROL) & DISABLED) != 0
+                || (expires > 0
+                        && WINDOWS_EPOCH.plusSeconds(expires / STEPS_A_SECOND).isBefore(now))
+                || "true".equalsIgnoreCase(entry.getAttributeValue(LOCK))
+                || LOCKED_FOR_GOOD.equals(entry.getAttributeValue(LOCKED_TIME));
+    }
+
+    private static long number(Entry entry, String attribute) {
+        return Objects.requireNonNullElse(entry.getAttributeValueAsLong(attribute), 0L);
+    }
+}

@@ -1,0 +1,53 @@
+package io.usher.node.gateway.directory;
+
+import com.unboundid.ldap.sdk.DN;
+import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
+import java.net.URI;
+import java.util.Optional;
+import java.util.Set;
+
+/** Syntax checks for the directory settings. */
+public final class DirectorySyntax {
+    private static final Set<Integer> START_TLS_PORTS = Set.of(389, 3268);
+    private static final Set<Integer> LDAPS_PORTS = Set.of(636, 3269);
+
+    private DirectorySyntax() {}
+
+    /** Whether it names a server and nothing else: a base or a password in it would be ignored. */
+    public static boolean isServer(URI uri) {
+        return uri.toString().matches("ldaps?://[^/?#@]+/?")
+                && uri.getHost() != null
+                && uri.getPort() != 0
+                && uri.getPort() <= 65_535;
+    }
+
+    /** Returns advice if a server has the usual port of the other scheme, or of its global catalog. */
+    public static Optional<String> portProblem(URI server) {
+        boolean isLdaps = server.getScheme().equals("ldaps");
+        return (isLdaps ? START_TLS_PORTS : LDAPS_PORTS).contains(server.getPort())
+                ? Optional.of("has " + server + ", but that port usually expects "
+                        + (isLdaps ? "StartTLS; write ldap://" : "TLS at once; write ldaps://") + server.getAuthority())
+                : Optional.empty();
+    }
+
+    /** Returns advice if a name is written as Windows tools write paths, which passes as a distinguished name. */
+    public static Optional<String> nameProblem(String name) {
+        String bare = name.replaceFirst("(?i)^(ldaps?|gc)://([^/=]*/)?", "");
+        return bare.equals(name) ? Optional.empty() : Optional.of("is a URL, not a distinguished name; write " + bare);
+    }
+
+    /** Whether it is the distinguished name of an entry. */
+    public static boolean isName(String text) {
+        return !text.isBlank() && DN.isValidDN(text);
+    }
+
+    /** Whether it gives a name to bind with for each person. */
+    public static boolean isTemplate(String text) {
+        return text.matches("\\{user}@[\\w.-]+|[\\w.-]+\\\\\\{user}")
+                || (text.contains(DirectBind.USER) && isName(text.replace(DirectBind.USER, "user")));
+    }
+
+    public static boolean isAttribute(String text) {
+        return text.matches("[A-Za-z][A-Za-z0-9-]*");
+    }
+}

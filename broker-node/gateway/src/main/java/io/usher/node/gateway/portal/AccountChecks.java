@@ -1,0 +1,142 @@
+package io.usher.node.gateway.portal;
+
+import io.grpc.Status;
+import io.usher.client.SiteClient;
+import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SignInStatus;
+import io.usher.node.gateway.directory.Directory;
+import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.oidc.OidcClient;
+import io.usher.node.oidc.TokenException;
+import io.usher.proto.v1.ConfirmSignInRequest;
+import io.usher.proto.v1.DeleteSignInRequest;
+import io.usher.proto.v1.SignIn;
+import io.usher.proto.v1.SignInServiceGrpc;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the directory or the provider again about a person who is signed in, when the site says that it is due. What
+ * that takes is sealed with the sign-in's token, so it can happen only during a request of the browser. Thread-safe.
+ */
+final class AccountChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(AccountChecks.class);
+
+    /** A server that hangs must leave worker threads for other requests. */
+    private static final int AT_ONCE = 8;
+    /** How long a request waits for the result. The check goes on without it. */
+    private static final int PATIENCE_SECONDS = 5;
+
+    private static final String SECRET = "secret";
+
+    private final SiteClient brokers;
+    private final Optional<Directory> directory;
+    private final Optional<OidcClient> provider;
+    private final AtomicInteger running = new AtomicInteger();
+
+    /** An account that is still good, and the secret for its next check. */
+    private record Standing(List<String> groups, String secret) {}
+
+    AccountChecks(SiteClient brokers, Optional<Directory> directory, Optional<OidcClient> provider) {
+        this.brokers = brokers;
+        this.directory = directory;
+        this.provider = provider;
+    }
+
+    /**
+     * Returns the credential that the site keeps for the next check; empty if there can be none.
+     *
+     * @param secret the refresh token, or the name as it was typed; empty for none
+     */
+    static String credential(Seal seal, String secret) {
+        String sealed = secret.isEmpty() ? "" : seal.close(Seal.Purpose.CREDENTIAL, JsonObject.of(SECRET, secret));
+        if (sealed.length() > SignInStatus.MAX_CREDENTIAL) {
+            LOG.warn(
+                    "a refresh token of {} characters is too long to keep; the account is not checked again",
+                    secret.length());
+            return "";
+        }
+        return sealed;
+    }
+
+    /** Returns the methods for which this portal can take on a check now. */
+    List<SignIn.Method> methods() {
+        return running.get() >= AT_ONCE
+                ? List.of()
+                : Stream.of(
+                                directory.map(known -> SignIn.Method.METHOD_DIRECTORY),
+                                provider.map(known -> SignIn.Method.METHOD_OPENID_CONNECT))
+                        .flatMap(Optional::stream)
+                        .toList();
+    }
+
+    /** Returns the visitor with the present groups; empty if the sign-in has ended. An outage ends none. */
+    Future<Optional<Visitor>> check(Exchange exchange, Visitor visitor, String credential) {
+        running.incrementAndGet();
+        return exchange.context()
+                .vertx()
+                .executeBlocking(
+                        () -> ask(
+                                visitor,
+                                visitor.open(Seal.Purpose.CREDENTIAL, credential)
+                                        .getString(SECRET)),
+                        false)
+                .andThen(asked -> running.decrementAndGet())
+                .compose(standing ->
+                        standing.isPresent() ? confirm(exchange, visitor, standing.get()) : end(exchange, visitor))
+                .onFailure(cause -> LOG.warn(
+                        "could not check the account of user='{}' again: {}", visitor.user(), cause.getMessage()))
+                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .otherwise(Optional.of(visitor));
+    }
+
+    private Optional<Standing> ask(Visitor visitor, String secret) throws DirectoryException, TokenException {
+        if (visitor.signIn().getMethod() == SignIn.Method.METHOD_DIRECTORY) {
+            return directory
+                    .orElseThrow()
+                    .checkAgain(secret, visitor.secrets().password())
+                    .filter(person -> isSame(person.name(), visitor))
+                    .map(person -> new Standing(person.groups(), secret));
+        }
+        return provider.orElseThrow()
+                .refresh(secret)
+                .filter(fresh -> fresh.name().map(name -> isSame(name, visitor)).orElse(true))
+                .map(fresh -> new Standing(
+                        fresh.name().isPresent()
+                                ? fresh.groups()
+                                : visitor.signIn().getGroupsList(),
+                        fresh.refreshToken()));
+    }
+
+    private static boolean isSame(String name, Visitor visitor) {
+        return NameForm.spelling(name).equals(NameForm.spelling(visitor.user()));
+    }
+
+    private Future<Optional<Visitor>> confirm(Exchange exchange, Visitor visitor, Standing standing) {
+        ConfirmSignInRequest request = ConfirmSignInRequest.newBuilder()
+                .setToken(visitor.token())
+                .addAllGroups(standing.groups())
+                .setCredential(credential(visitor.seal(), standing.secret()))
+                .build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))
+                .map(answer -> Optional.of(new Visitor(visitor.token(), answer.getSignIn(), visitor.secrets())))
+                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
+    }
+
+    private Future<Optional<Visitor>> end(Exchange exchange, Visitor visitor) {
+        LOG.info("signing out user='{}', whom the directory or provider no longer accepts", visitor.user());
+        DeleteSignInRequest request =
+                DeleteSignInRequest.newBuilder().setToken(visitor.token()).build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
+                .map(Optional.empty());
+    }
+}

@@ -1,0 +1,99 @@
+package io.usher.node.gateway.portal;
+
+import com.google.common.base.Ticker;
+import com.google.protobuf.util.Durations;
+import io.grpc.Status;
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.rdp.ClientAddresses;
+import io.usher.node.signin.AttemptLimits;
+import io.usher.proto.v1.BeginSignInAttemptRequest;
+import io.usher.proto.v1.FinishSignInAttemptRequest;
+import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
+import io.usher.proto.v1.SignInAttemptServiceGrpc;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Has the site count attempts to sign in. Without the site's consent no password is checked. Thread-safe. */
+final class Attempts {
+
+    private final SiteClient brokers;
+    private final Replies replies;
+    /** Only for a primary of an earlier release, which does not count. */
+    private final AttemptLimits own = new AttemptLimits(Ticker.systemTicker());
+
+    Attempts(SiteClient brokers, Replies replies) {
+        this.brokers = brokers;
+        this.replies = replies;
+    }
+
+    /** Runs the check of a password if the limits allow it, and fails with a {@link PortalException} otherwise. */
+    Future<PasswordVerdict> limited(Exchange exchange, String user, Supplier<Future<PasswordVerdict>> check) {
+        String id = UUID.randomUUID().toString();
+        return begin(exchange, id, user)
+                .compose(wait -> wait.isZero() ? check.get() : Future.failedFuture(tooMany(exchange, wait)))
+                .compose(verdict -> {
+                    own.finish(
+                            id,
+                            verdict.isWrong(),
+                            Optional.of(verdict.account()).filter(account -> !account.isEmpty()));
+                    return finish(exchange, id, verdict.outcome(), verdict.account())
+                            .map(verdict);
+                });
+    }
+
+    /** Reports a sign-in at the provider that has failed. */
+    Future<Void> failedAtProvider(Exchange exchange, Outcome outcome) {
+        return finish(exchange, UUID.randomUUID().toString(), outcome, "");
+    }
+
+    private Future<Duration> begin(Exchange exchange, String id, String user) {
+        BeginSignInAttemptRequest request = BeginSignInAttemptRequest.newBuilder()
+                .setAttemptId(id)
+                .setUser(user)
+                .setClientAddress(ClientAddresses.text(exchange.client()))
+                .setBrowserSecret(BrowserCookie.of(exchange).orElse(""))
+                .build();
+        return exchange.after(brokers.callAsync(SignInAttemptServiceGrpc.getBeginSignInAttemptMethod(), request))
+                .map(answer -> Duration.ofNanos(Durations.toNanos(answer.getRetryDelay())))
+                .recover(cause -> isUnimplemented(cause)
+                        ? Future.succeededFuture(own.begin(id, user, exchange.client(), Optional.empty()))
+                        : Future.failedFuture(cause));
+    }
+
+    /** An attempt whose outcome does not arrive stays counted, which is no reason to refuse the right password. */
+    private Future<Void> finish(Exchange exchange, String id, Outcome outcome, String account) {
+        FinishSignInAttemptRequest request = FinishSignInAttemptRequest.newBuilder()
+                .setAttemptId(id)
+                .setOutcome(outcome)
+                .setAccount(account)
+                .setClientAddress(ClientAddresses.text(exchange.client()))
+                .build();
+        return exchange.after(brokers.callAsync(SignInAttemptServiceGrpc.getFinishSignInAttemptMethod(), request))
+                .<Void>mapEmpty()
+                .recover(cause -> {
+                    if (!isUnimplemented(cause)) {
+                        replies.log(
+                                exchange,
+                                CallFailures.reason(cause),
+                                "could not report a sign-in attempt: " + CallFailures.message(cause));
+                    }
+                    return Future.succeededFuture();
+                });
+    }
+
+    private static boolean isUnimplemented(Throwable cause) {
+        return Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED;
+    }
+
+    private PortalException tooMany(Exchange exchange, Duration wait) {
+        long seconds = wait.toSeconds() + 1;
+        String message = "too many failed sign-in attempts; try again in " + seconds + " seconds";
+        exchange.context().response().putHeader("retry-after", Long.toString(seconds));
+        replies.log(exchange, "too_many_attempts", message);
+        return new PortalException(429, "too_many_attempts", message);
+    }
+}

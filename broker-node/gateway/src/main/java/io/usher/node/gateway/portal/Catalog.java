@@ -1,0 +1,128 @@
+package io.usher.node.gateway.portal;
+
+import com.google.common.collect.ImmutableList;
+import io.usher.client.SiteClient;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.ListSessionsResponse;
+import io.usher.proto.v1.ListUserResourcesRequest;
+import io.usher.proto.v1.Resource;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.UserResource;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/** The desktops and applications that a person may use. Thread-safe. */
+final class Catalog {
+    /** This many resources fit in one message, even with icons of the maximum size. */
+    private static final int PAGE = 40;
+
+    private static final List<Session.State> RUNNING =
+            List.of(Session.State.STATE_ACTIVE, Session.State.STATE_IDLE, Session.State.STATE_DISCONNECTED);
+
+    private final SiteClient brokers;
+    private final String gateway;
+
+    /** @param gateway name of this gateway, for filtering rules */
+    Catalog(SiteClient brokers, String gateway) {
+        this.brokers = brokers;
+        this.gateway = gateway;
+    }
+
+    String gateway() {
+        return gateway;
+    }
+
+    /** Returns a tile for each resource. */
+    Future<JsonObject> tiles(Exchange exchange, Visitor visitor) {
+        ListSessionsRequest request =
+                ListSessionsRequest.newBuilder().setUser(visitor.user()).build();
+        Future<ListSessionsResponse> sessions =
+                exchange.after(brokers.callAsync(SessionServiceGrpc.getListSessionsMethod(), request));
+        return pages(exchange, request(exchange, visitor), ImmutableList.builder())
+                .compose(resources -> sessions.map(found -> {
+                    JsonArray tiles = new JsonArray();
+                    resources.forEach(resource -> tiles.add(tile(resource, found.getSessionsList())));
+                    return JsonObject.of("tiles", tiles);
+                }));
+    }
+
+    /** Returns one resource by its id. Older brokers answer with all of them. */
+    Future<UserResource> resource(Exchange exchange, Visitor visitor, String id) {
+        return pages(exchange, request(exchange, visitor).setResource("resources/" + id), ImmutableList.builder())
+                .map(resources -> resources.stream()
+                        .filter(resource -> id(resource).equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new PortalException(
+                                404, "resource_not_found", "expected a resource that is in the list")));
+    }
+
+    private ListUserResourcesRequest.Builder request(Exchange exchange, Visitor visitor) {
+        return ListUserResourcesRequest.newBuilder()
+                .setUser(visitor.user())
+                .addAllGroups(visitor.signIn().getGroupsList())
+                .setClientAddress(exchange.client().getHostAddress())
+                .setGateway(gateway)
+                .setPageSize(PAGE);
+    }
+
+    private Future<List<UserResource>> pages(
+            Exchange exchange, ListUserResourcesRequest.Builder request, ImmutableList.Builder<UserResource> found) {
+        return exchange.after(brokers.callAsync(ResourceServiceGrpc.getListUserResourcesMethod(), request.build()))
+                .compose(page -> {
+                    found.addAll(page.getResourcesList());
+                    return page.getNextPageToken().isEmpty()
+                            ? Future.succeededFuture(found.build())
+                            : pages(exchange, request.setPageToken(page.getNextPageToken()), found);
+                });
+    }
+
+    /** Older brokers do not report what runs. Their tiles are not marked, and still lead to the user's session. */
+    private static JsonObject tile(UserResource resource, List<Session> sessions) {
+        Optional<Session> running = sessions.stream()
+                .filter(session -> RUNNING.contains(session.getState()))
+                .filter(session -> session.getRunningResourcesList().contains(resource.getResource()))
+                .findFirst();
+        JsonObject tile = JsonObject.of(
+                "id",
+                id(resource),
+                "name",
+                name(resource),
+                "kind",
+                kind(resource),
+                "icon",
+                resource.getIcon(),
+                "folders",
+                new JsonArray(List.copyOf(resource.getFolderPathList())),
+                "running",
+                running.isPresent());
+        if (resource.getBlockedTransfersCount() > 0) {
+            tile.put("browserOnly", true);
+        }
+        running.ifPresent(session -> tile.put("session", session.getName()));
+        return resource.getState() == Resource.State.STATE_MAINTENANCE
+                ? tile.put("maintenance", resource.getMaintenanceMessage())
+                : tile;
+    }
+
+    static String name(UserResource resource) {
+        return resource.getDisplayName().isEmpty() ? id(resource) : resource.getDisplayName();
+    }
+
+    static String kind(UserResource resource) {
+        return resource.getKind() == Resource.Kind.KIND_APPLICATION ? "application" : "desktop";
+    }
+
+    /** Returns the id in the name {@code resources/{resource}}. */
+    static String id(String resource) {
+        return resource.substring(resource.indexOf('/') + 1);
+    }
+
+    private static String id(UserResource resource) {
+        return id(resource.getResource());
+    }
+}

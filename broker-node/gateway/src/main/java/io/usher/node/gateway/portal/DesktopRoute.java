@@ -1,0 +1,157 @@
+package io.usher.node.gateway.portal;
+
+import com.google.common.hash.HashCode;
+import com.google.common.primitives.Ints;
+import io.usher.client.SiteClient;
+import io.usher.node.config.Address;
+import io.usher.node.gateway.portal.rdp.DesktopRelay;
+import io.usher.node.gateway.portal.rdp.Destination;
+import io.usher.node.gateway.portal.rdp.HostConnector;
+import io.usher.node.gateway.portal.rdp.LogonData;
+import io.usher.node.gateway.portal.rdp.RelayException;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.LogonServiceGrpc;
+import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.PrepareLogonResponse;
+import io.usher.proto.v1.SignIn;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The WebSocket of a desktop: connects to the launch's host, and closes when the sign-in ends. Thread-safe. */
+record DesktopRoute(
+        SiteClient brokers, SignInCookies cookies, HostConnector connector, Replies replies, PortalMetrics metrics)
+        implements Handler<RoutingContext> {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopRoute.class);
+
+    private static final int US_KEYBOARD = 0x409;
+
+    @Override
+    public void handle(RoutingContext context) {
+        Exchange exchange = new Exchange(context);
+        if (!context.request().canUpgradeToWebSocket()) {
+            throw PortalException.malformed("a WebSocket");
+        }
+        // The upgrade needs the end of the request, which would pass while the brokers are asked.
+        context.request().pause();
+        cookies.require(exchange)
+                .andThen(asked -> context.request().resume())
+                .compose(visitor -> context.request()
+                        .toWebSocket()
+                        .onSuccess(socket -> new DesktopRelay(
+                                        context.vertx(), socket, connector, new Tab(this, exchange, visitor, socket))
+                                .start()))
+                .onFailure(context::fail);
+    }
+
+    private static final class Tab implements DesktopRelay.Admission {
+        private final DesktopRoute route;
+        private final Exchange exchange;
+        private final Visitor visitor;
+        private final ServerWebSocket socket;
+        private Optional<Launch> opened = Optional.empty();
+
+        Tab(DesktopRoute route, Exchange exchange, Visitor visitor, ServerWebSocket socket) {
+            this.socket = socket;
+            this.route = route;
+            this.exchange = exchange;
+            this.visitor = visitor;
+            route.metrics().desktopOpened();
+        }
+
+        @Override
+        public Future<Destination> open(String token) {
+            return Future.succeededFuture(token)
+                    .map(text -> Launch.open(visitor, text))
+                    .compose(this::prepare)
+                    .recover(cause -> {
+                        PortalException refusal = route.replies().refusal(exchange, cause);
+                        return Future.failedFuture(
+                                new RelayException(refusal.reason(), String.valueOf(refusal.getMessage())));
+                    });
+        }
+
+        /** A certificate identifies a staff member, not the owner of the host account with the same name. */
+        private Future<Destination> prepare(Launch launch) {
+            opened = Optional.of(launch);
+            PrepareLogonRequest request = PrepareLogonRequest.newBuilder()
+                    .setSession(launch.session())
+                    .setOneTimePassword(visitor.signIn().getMethod() == SignIn.Method.METHOD_OPENID_CONNECT)
+                    .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
+                    .setPassword(
+                            visitor.signIn().getHost().isEmpty()
+                                    ? ""
+                                    : visitor.secrets().password())
+                    .build();
+            return exchange.after(route.brokers().callAsync(LogonServiceGrpc.getPrepareLogonMethod(), request))
+                    .onSuccess(this::describe)
+                    .map(host -> destination(launch, host));
+        }
+
+        /** A page of an earlier release would take the text for the end of the connection, so a page has to ask. */
+        private void describe(PrepareLogonResponse host) {
+            if (exchange.context().queryParams().contains("describe-host") && !socket.isClosed()) {
+                socket.writeTextMessage(
+                        JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound())
+                                .encode());
+            }
+        }
+
+        private Destination destination(Launch launch, PrepareLogonResponse host) {
+            if (host.getLacksAccount()) {
+                throw new PortalException(
+                        409, "no_account", "the host of " + launch.session() + " has no account for its user");
+            }
+            String typed = host.getPasswordRefused() ? "" : visitor.secrets().password();
+            int keyboard = exchange.context().queryParam("keyboard").stream()
+                    .findFirst()
+                    .map(Ints::tryParse)
+                    .orElse(US_KEYBOARD);
+            LOG.info(
+                    "admitted client={} session={} to={}",
+                    exchange.client().getHostAddress(),
+                    launch.session(),
+                    launch.endpoints());
+            return new Destination(
+                    launch.endpoints().stream().map(Address::parse).toList(),
+                    launch.ticket(),
+                    HashCode.fromBytes(host.getCertificateSha256().toByteArray()),
+                    new LogonData(
+                            host.getAccount(),
+                            host.getOneTimePassword().isEmpty() ? typed : host.getOneTimePassword(),
+                            launch.terms().commandLine(),
+                            keyboard),
+                    launch.terms().blocked());
+        }
+
+        /** The desktop stays connected while the brokers are unavailable. */
+        @Override
+        public Future<Void> check() {
+            return route.cookies()
+                    .find(exchange)
+                    .compose(still -> still.isEmpty()
+                            ? Future.failedFuture(new RelayException("unauthenticated", "the sign-in has ended"))
+                            : LaunchState.of(opened.orElseThrow(), exchange, route.brokers()))
+                    .<Void>compose(state -> state == LaunchState.HOST_LOST
+                            ? Future.failedFuture(new RelayException(state.word(), "the host is lost"))
+                            : Future.succeededFuture())
+                    .recover(cause -> {
+                        if (cause instanceof RelayException) {
+                            return Future.failedFuture(cause);
+                        }
+                        LOG.debug("could not check the sign-in and session of {}", visitor, cause);
+                        return Future.succeededFuture();
+                    });
+        }
+
+        @Override
+        public void ended() {
+            route.metrics().desktopClosed();
+        }
+    }
+}

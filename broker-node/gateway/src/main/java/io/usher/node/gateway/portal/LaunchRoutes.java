@@ -1,0 +1,193 @@
+package io.usher.node.gateway.portal;
+
+import com.google.protobuf.util.Durations;
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.AnswerFormat;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.CancelQueueEntryRequest;
+import io.usher.proto.v1.EndOwnSessionRequest;
+import io.usher.proto.v1.GetAccountGroupsRequest;
+import io.usher.proto.v1.GetAccountGroupsResponse;
+import io.usher.proto.v1.LogonServiceGrpc;
+import io.usher.proto.v1.QueueEntry;
+import io.usher.proto.v1.QueueServiceGrpc;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.UserResource;
+import io.usher.proto.v1.WatchAssignmentRequest;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Turns a click on a tile into an assignment, waiting in the queue if no seat is free. Thread-safe. */
+final class LaunchRoutes {
+    private static final com.google.protobuf.Duration LONGEST_WAIT = Durations.fromHours(1);
+    /** How long a request waits for a change in the queue; shorter than browser and proxy timeouts. */
+    private static final Duration POLL = Duration.ofSeconds(15);
+
+    private final SiteClient brokers;
+    private final SignInCookies cookies;
+    private final Catalog catalog;
+
+    LaunchRoutes(SiteClient brokers, SignInCookies cookies, Catalog catalog) {
+        this.brokers = brokers;
+        this.cookies = cookies;
+        this.catalog = catalog;
+    }
+
+    void addTo(Router router) {
+        router.post("/api/tiles")
+                .handler(Replies.json(exchange ->
+                        cookies.requireInBackground(exchange).compose(visitor -> catalog.tiles(exchange, visitor))));
+        router.post("/api/launch").handler(Replies.json(cookies.required(this::launch)));
+        router.post("/api/launch-state").handler(Replies.json(cookies.required(this::state)));
+        router.post("/api/rdp-file").handler(Replies.json(cookies.required(this::rdpFile)));
+        router.post("/api/end-session").handler(Replies.json(cookies.required(this::endSession)));
+        router.post("/api/wait").handler(Replies.json(cookies.required(this::waitForChange)));
+        router.post("/api/leave-queue").handler(Replies.json(cookies.required(this::leaveQueue)));
+    }
+
+    private Future<JsonObject> launch(Exchange exchange, Visitor visitor) {
+        return catalog.resource(exchange, visitor, exchange.text("resource"))
+                .compose(resource -> assign(
+                                exchange,
+                                visitor,
+                                waitingIfNew(request(exchange, visitor, resource))
+                                        .addAllBlockedTransfers(resource.getBlockedTransfersList()))
+                        .map(answer -> answer.hasAssignment()
+                                ? launched(visitor, answer.getAssignment(), LaunchTerms.of(resource))
+                                : queued(visitor, answer.getQueueEntry(), LaunchTerms.of(resource)))
+                        .map(answer ->
+                                answer.put("name", Catalog.name(resource)).put("kind", Catalog.kind(resource))));
+    }
+
+    /** A session that exists has its seat, and the brokers refuse a wait for it. */
+    private static AssignSessionRequest.Builder waitingIfNew(AssignSessionRequest.Builder request) {
+        return request.getSession().isEmpty() ? request.setMaxWait(LONGEST_WAIT) : request;
+    }
+
+    private Future<JsonObject> rdpFile(Exchange exchange, Visitor visitor) {
+        return catalog.resource(exchange, visitor, exchange.text("resource"))
+                .compose(resource -> assign(
+                        exchange,
+                        visitor,
+                        request(exchange, visitor, resource).addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)))
+                .map(answer -> JsonObject.of("file", answer.getAssignment().getRdpFile()));
+    }
+
+    private AssignSessionRequest.Builder request(Exchange exchange, Visitor visitor, UserResource resource) {
+        return AssignSessionRequest.newBuilder()
+                .setUser(visitor.user())
+                .setSignInToken(visitor.token())
+                .setResource(resource.getResource())
+                .setSession(exchange.optionalText("session").orElse(""))
+                .setReconnect(exchange.flag("reconnect"))
+                .setClientAddress(exchange.client().getHostAddress())
+                .setGateway(catalog.gateway());
+    }
+
+    private Future<AssignSessionResponse> assign(
+            Exchange exchange, Visitor visitor, AssignSessionRequest.Builder request) {
+        return groups(exchange, visitor, request.getResource())
+                .compose(groups -> exchange.after(
+                        brokers.assign(request.addAllGroups(groups).build())));
+    }
+
+    /** The groups that a host has reported may not count in other pools. The catalog has applied them already. */
+    private Future<List<String>> groups(Exchange exchange, Visitor visitor, String resource) {
+        if (visitor.signIn().getHost().isEmpty()) {
+            return Future.succeededFuture(visitor.signIn().getGroupsList());
+        }
+        GetAccountGroupsRequest request = GetAccountGroupsRequest.newBuilder()
+                .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
+                .setResource(resource)
+                .build();
+        return exchange.after(brokers.callAsync(LogonServiceGrpc.getGetAccountGroupsMethod(), request))
+                .map(GetAccountGroupsResponse::getGroupsList);
+    }
+
+    private static JsonObject launched(Visitor visitor, Assignment assignment, LaunchTerms terms) {
+        return JsonObject.of(
+                "launch",
+                Launch.of(assignment, terms).sealedFor(visitor),
+                "session",
+                assignment.getSession(),
+                "fence",
+                assignment.getFence(),
+                "blocked",
+                terms.blockedWords());
+    }
+
+    /** The queue entry is sealed, because a gateway may watch and cancel any user's entry. */
+    private static JsonObject queued(Visitor visitor, QueueEntry entry, LaunchTerms terms) {
+        JsonObject place = terms.addTo(JsonObject.of("name", entry.getName()));
+        return JsonObject.of(
+                "place", visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place), "position", entry.getPosition());
+    }
+
+    /** Answers when the position is not the one that the page shows, or when it is time to ask again. */
+    private Future<JsonObject> waitForChange(Exchange exchange, Visitor visitor) {
+        JsonObject place = visitor.open(Seal.Purpose.QUEUE_ENTRY, exchange.text("place"));
+        LaunchTerms terms = LaunchTerms.read(place);
+        int shown = exchange.number("position");
+        WatchAssignmentRequest request = WatchAssignmentRequest.newBuilder()
+                .setName(place.getString("name"))
+                .build();
+        return exchange.after(brokers.firstMessage(
+                        QueueServiceGrpc.getWatchAssignmentMethod(),
+                        request,
+                        POLL,
+                        news -> news.hasAssignment() || news.getQueueEntry().getPosition() != shown))
+                .map(news -> news.hasAssignment()
+                        ? launched(visitor, news.getAssignment(), terms)
+                        : queued(visitor, news.getQueueEntry(), terms))
+                .recover(cause -> CallFailures.isTransient(cause)
+                        ? Future.succeededFuture(JsonObject.of("place", exchange.text("place"), "position", shown))
+                        : Future.failedFuture(cause));
+    }
+
+    private Future<JsonObject> leaveQueue(Exchange exchange, Visitor visitor) {
+        CancelQueueEntryRequest request = CancelQueueEntryRequest.newBuilder()
+                .setName(visitor.open(Seal.Purpose.QUEUE_ENTRY, exchange.text("place"))
+                        .getString("name"))
+                .build();
+        return exchange.after(brokers.callAsync(QueueServiceGrpc.getCancelQueueEntryMethod(), request))
+                .map(JsonObject.of());
+    }
+
+    private Future<JsonObject> endSession(Exchange exchange, Visitor visitor) {
+        EndOwnSessionRequest request = EndOwnSessionRequest.newBuilder()
+                .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
+                .setSession(exchange.text("session"))
+                .setForce(exchange.flag("force"))
+                .setRequestId(UUID.randomUUID().toString())
+                .build();
+        return exchange.after(brokers.callAsync(LogonServiceGrpc.getEndOwnSessionMethod(), request))
+                .map(JsonObject.of());
+    }
+
+    private Future<JsonObject> state(Exchange exchange, Visitor visitor) {
+        Launch launch = Launch.open(visitor, exchange.text("launch"));
+        return LaunchState.session(launch, exchange, brokers).map(session -> report(launch, session));
+    }
+
+    /** The exit code and the error line of a failed launch are for the help desk, and are omitted here. */
+    private static JsonObject report(Launch launch, Optional<Session> found) {
+        Session session = found.orElse(Session.getDefaultInstance());
+        List<String> running =
+                session.getRunningResourcesList().stream().map(Catalog::id).toList();
+        return new JsonObject()
+                .put("state", LaunchState.of(launch, found).word())
+                .put("started", !session.getHostKey().isEmpty())
+                .put("running", new JsonArray(running))
+                .put("failedFence", session.getLaunchFailure().getFence());
+    }
+}

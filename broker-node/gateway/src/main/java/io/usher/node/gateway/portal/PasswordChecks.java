@@ -1,0 +1,104 @@
+package io.usher.node.gateway.portal;
+
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.directory.Directory;
+import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.gateway.directory.ExpiredPasswordException;
+import io.usher.proto.v1.CheckPasswordRequest;
+import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.LogonServiceGrpc;
+import io.usher.proto.v1.SignIn;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Verifies a password against the directory, falling back to a host. Thread-safe. */
+final class PasswordChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(PasswordChecks.class);
+
+    /**
+     * PAM answers a wrong password after seconds, and a call that is repeated would count twice against the account.
+     */
+    private static final Duration HOST_CHECK = Duration.ofSeconds(45);
+
+    private final Optional<Directory> directory;
+    private final Optional<SiteClient> hosts;
+
+    /** @param hosts the client for checks on hosts; empty if host accounts are disabled */
+    PasswordChecks(Optional<Directory> directory, Optional<SiteClient> hosts) {
+        this.directory = directory;
+        this.hosts = hosts;
+    }
+
+    boolean areOffered() {
+        return directory.isPresent() || hosts.isPresent();
+    }
+
+    /** Never fails: the verdict holds the error. */
+    Future<PasswordVerdict> check(Exchange exchange, Credentials typed) {
+        if (directory.isEmpty()) {
+            return hosts.isEmpty() ? Future.succeededFuture(PasswordVerdict.wrong("")) : atHost(exchange, typed);
+        }
+        return exchange.context()
+                .vertx()
+                .executeBlocking(() -> inDirectory(typed), false)
+                .otherwise(PasswordVerdict::unavailable)
+                .compose(first -> first.isWrong() && hosts.isPresent()
+                        ? atHost(exchange, typed).map(first::followedBy)
+                        : Future.succeededFuture(first));
+    }
+
+    private PasswordVerdict inDirectory(Credentials typed) {
+        AtomicReference<String> account = new AtomicReference<>("");
+        try {
+            return directory
+                    .orElseThrow()
+                    .check(typed.user(), typed.password(), typed.newPassword(), account::set)
+                    .map(person -> PasswordVerdict.accepted(SignIn.newBuilder()
+                            .setUser(person.name())
+                            .addAllGroups(person.groups())
+                            .setMethod(SignIn.Method.METHOD_DIRECTORY)))
+                    .orElseGet(() -> PasswordVerdict.wrong(Objects.requireNonNull(account.get())));
+        } catch (ExpiredPasswordException e) {
+            // With the person's own account the directory has not told its name, but has just shown that it exists.
+            String name = Objects.requireNonNull(account.get());
+            return PasswordVerdict.expired(name.isEmpty() ? typed.user() : name, e.isChangeable(), e.refusal());
+        } catch (DirectoryException e) {
+            LOG.warn("directory password check failed: {}", e.getMessage());
+            throw new PortalException(503, "directory_failed", "directory request failed; see the gateway log");
+        }
+    }
+
+    private Future<PasswordVerdict> atHost(Exchange exchange, Credentials typed) {
+        CheckPasswordRequest request = CheckPasswordRequest.newBuilder()
+                .setUser(typed.user())
+                .setPassword(typed.password())
+                .setNewPassword(typed.newPassword())
+                .build();
+        return exchange.after(
+                        hosts.orElseThrow().callAsync(LogonServiceGrpc.getCheckPasswordMethod(), request, HOST_CHECK))
+                .map(PasswordChecks::verdictOf)
+                // PAM is slow to refuse, so a timeout reveals as much as a refusal.
+                .otherwise(cause -> CallFailures.reason(cause).equals("password_check_too_slow")
+                        ? PasswordVerdict.wrong("").followedBy(PasswordVerdict.unavailable(cause))
+                        : PasswordVerdict.unavailable(cause));
+    }
+
+    private static PasswordVerdict verdictOf(CheckPasswordResponse host) {
+        if (host.getAccepted()) {
+            return PasswordVerdict.accepted(SignIn.newBuilder()
+                    .setUser(host.getAccount())
+                    .addAllGroups(host.getGroupsList())
+                    .setHost(host.getHost())
+                    .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT));
+        }
+        return host.getPasswordExpired()
+                ? PasswordVerdict.expired(host.getAccount(), true, host.getChangeRefusal())
+                : PasswordVerdict.wrong(host.getAccount());
+    }
+}

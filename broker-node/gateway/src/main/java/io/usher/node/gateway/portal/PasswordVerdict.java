@@ -1,0 +1,52 @@
+package io.usher.node.gateway.portal;
+
+import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
+import io.usher.proto.v1.SignIn;
+import io.vertx.core.Future;
+
+/**
+ * The result of checking a password.
+ *
+ * @param outcome how the attempt counts
+ * @param account the account that the typed name means; empty unless it is known to exist
+ * @param person who may be signed in, or else the error for the browser
+ */
+record PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> person) {
+
+    static PasswordVerdict accepted(SignIn.Builder person) {
+        return new PasswordVerdict(Outcome.OUTCOME_ACCEPTED, person.getUser(), Future.succeededFuture(person));
+    }
+
+    static PasswordVerdict wrong(String account) {
+        return new PasswordVerdict(
+                Outcome.OUTCOME_WRONG_PASSWORD, account, Future.failedFuture(PortalException.wrongPassword()));
+    }
+
+    /** @param refusal why the new password was not taken, for the user; empty if there was none */
+    static PasswordVerdict expired(String account, boolean isChangeable, String refusal) {
+        PortalException answer;
+        if (!isChangeable) {
+            answer = new PortalException(403, "password_needs_reset", "an administrator has to reset the password");
+        } else if (refusal.isEmpty()) {
+            answer = new PortalException(403, "password_expired", "the password has expired; send a new one with it");
+        } else {
+            answer = new PortalException(403, "new_password_refused", refusal);
+        }
+        return new PasswordVerdict(Outcome.OUTCOME_PASSWORD_EXPIRED, account, Future.failedFuture(answer));
+    }
+
+    static PasswordVerdict unavailable(Throwable cause) {
+        return new PasswordVerdict(Outcome.OUTCOME_UNAVAILABLE, "", Future.failedFuture(cause));
+    }
+
+    boolean isWrong() {
+        return outcome == Outcome.OUTCOME_WRONG_PASSWORD;
+    }
+
+    /** After this refusal, another source was asked. The guess counts unless it was right there. */
+    PasswordVerdict followedBy(PasswordVerdict next) {
+        return next.outcome == Outcome.OUTCOME_ACCEPTED || next.outcome == Outcome.OUTCOME_PASSWORD_EXPIRED
+                ? next
+                : new PasswordVerdict(outcome, account.isEmpty() ? next.account : account, next.person);
+    }
+}

@@ -1,0 +1,186 @@
+package io.usher.node.gateway.portal;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.gateway.directory.Directory;
+import io.usher.node.gateway.portal.rdp.HostConnector;
+import io.usher.node.oidc.OidcClient;
+import io.usher.node.tls.PortalKeys;
+import io.usher.node.tls.ReloadedTls;
+import io.usher.node.web.StaticFiles;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The web server of a gateway. It listens at a socket in a private directory: the gateway's listener owns the port, and
+ * passes on the connections that are not RDP. Closing it ends every desktop in a tab.
+ */
+public final class Portal implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Portal.class);
+
+    /** The same as at a broker's port for JSON. */
+    private static final int BODY_BYTES = 128 << 10;
+    /** The page has its RDP client send half of this at most. */
+    private static final int MESSAGE_BYTES = 64 << 10;
+    /** Other servers of the same domain set cookies, too. */
+    private static final int HEADER_BYTES = 16 << 10;
+    /** Longer than any request waits for the brokers. Desktops have a heartbeat. */
+    private static final int IDLE_SECONDS = 60;
+
+    private static final int MAX_THREADS = 8;
+
+    private final Vertx vertx;
+    private final Path socket;
+    private final Optional<Directory> directory;
+    private final BrowserRules rules;
+
+    private Portal(Vertx vertx, Path socket, Optional<Directory> directory, BrowserRules rules) {
+        this.rules = rules;
+        this.vertx = vertx;
+        this.socket = socket;
+        this.directory = directory;
+    }
+
+    /**
+     * Starts a portal.
+     *
+     * @param gateway name of the gateway
+     * @param registry gets the portal's metrics
+     * @throws IOException if a file of the configuration cannot be used
+     */
+    public static Portal open(PortalConfig config, String gateway, SiteClient brokers, PrometheusRegistry registry)
+            throws IOException {
+        HttpServerOptions options = options();
+        BrowserRules rules = new BrowserRules(
+                config.tls().isPresent() ? secure(options, config.tls().get()) : host -> false, config.proxies());
+        Optional<OidcClient> provider = config.oidc().isPresent()
+                ? Optional.of(new OidcClient(config.oidc().get()))
+                : Optional.empty();
+        Optional<Directory> directory = config.directory().isPresent()
+                ? Optional.of(new Directory(config.directory().get()))
+                : Optional.empty();
+        Path socket = SocketDirectory.create(System.getenv()).resolve("web.sock");
+        int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setEventLoopPoolSize(threads)
+                .setPreferNativeTransport(true)
+                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
+        Portal portal = new Portal(vertx, socket, directory, rules);
+        PasswordChecks passwords =
+                new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
+        Router router = portal.routes(new Catalog(brokers, gateway), brokers, passwords, provider, registry);
+        try {
+            join(vertx.deployVerticle(
+                    () -> context -> portal.listen(options, router), new DeploymentOptions().setInstances(threads)));
+        } catch (CompletionException e) {
+            portal.close();
+            throw new IOException("cannot serve the portal at " + socket + ": " + e.getMessage(), e);
+        }
+        return portal;
+    }
+
+    private static HttpServerOptions options() {
+        return new HttpServerOptions()
+                .setUseProxyProtocol(true)
+                .setHttp2ClearTextEnabled(false)
+                .setIdleTimeout(IDLE_SECONDS)
+                .setMaxHeaderSize(HEADER_BYTES)
+                .setMaxWebSocketFrameSize(MESSAGE_BYTES)
+                .setMaxWebSocketMessageSize(MESSAGE_BYTES)
+                // RDP compresses its own graphics.
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false);
+    }
+
+    /** Turns TLS on, and returns which host names have a certificate that is not the gateway's own. */
+    private static Predicate<String> secure(HttpServerOptions options, PortalConfig.Tls tls) throws IOException {
+        X509ExtendedKeyManager configured = ReloadedTls.key(tls.certificate(), tls.key());
+        Optional<PortalKeys> byName = tls.trustedFiles().map(files -> PortalKeys.of(files, configured));
+        options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(byName.isPresent() ? byName.get() : configured));
+        return host -> byName.map(keys -> keys.isTrusted(host)).orElse(true);
+    }
+
+    private Router routes(
+            Catalog catalog,
+            SiteClient brokers,
+            PasswordChecks passwords,
+            Optional<OidcClient> provider,
+            PrometheusRegistry registry) {
+        PortalMetrics metrics = new PortalMetrics(registry);
+        SignInCookies cookies = new SignInCookies(brokers, new AccountChecks(brokers, directory, provider));
+        Replies replies = new Replies();
+        Attempts attempts = new Attempts(brokers, replies);
+        Router router = Router.router(vertx);
+        router.route().handler(rules).failureHandler(replies::failed);
+        router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES));
+        new SignInRoutes(
+                        cookies,
+                        passwords,
+                        provider.map(client -> new OidcRoutes(client, cookies, replies, attempts)),
+                        metrics,
+                        attempts)
+                .addTo(router);
+        new FactorRoutes(brokers, cookies).addTo(router);
+        new LaunchRoutes(brokers, cookies, catalog).addTo(router);
+        router.get("/api/desktop")
+                .handler(new DesktopRoute(brokers, cookies, new HostConnector(vertx), replies, metrics));
+        router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
+        HealthRoute health = new HealthRoute(brokers);
+        health.keepInTouch(vertx);
+        router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(health);
+        router.getWithRegex("/console").handler(context -> context.redirect("/console/"));
+        router.get("/console/*").handler(Replies.files("/console", StaticFiles.console()));
+        router.get().handler(Replies.files("", new StaticFiles("/io/usher/node/gateway/portal/pages")));
+        // Otherwise Vert.x logs every malformed URL, and anyone can send those.
+        router.errorHandler(400, replies::failed);
+        return router;
+    }
+
+    private Future<?> listen(HttpServerOptions options, Router router) {
+        return vertx.createHttpServer(options)
+                .requestHandler(router)
+                .exceptionHandler(cause -> LOG.debug("a browser's connection failed", cause))
+                .listen(SocketAddress.domainSocketAddress(socket.toString()));
+    }
+
+    /** Returns the socket at which it takes connections, each with a header of the PROXY protocol. */
+    public Path socket() {
+        return socket;
+    }
+
+    @Override
+    public void close() {
+        join(vertx.close());
+        directory.ifPresent(Directory::close);
+        try {
+            Files.deleteIfExists(socket);
+            Files.delete(socket.getParent());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot remove " + socket, e);
+        }
+    }
+
+    private static void join(Future<?> step) {
+        step.toCompletionStage().toCompletableFuture().join();
+    }
+}

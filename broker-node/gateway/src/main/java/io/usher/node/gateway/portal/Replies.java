@@ -1,0 +1,80 @@
+package io.usher.node.gateway.portal;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.RateLimiter;
+import io.grpc.Status;
+import io.usher.client.CallFailedException;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.web.StaticFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the results and failures of routes into responses. Thread-safe. */
+final class Replies {
+    private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
+
+    /** Unauthenticated clients can cause refusals, and must not fill the log with them. */
+    private final RateLimiter lines = RateLimiter.create(1);
+
+    /** Returns a handler that answers with the result of a route. */
+    static Handler<RoutingContext> json(Function<Exchange, Future<JsonObject>> route) {
+        return context ->
+                route.apply(new Exchange(context)).onSuccess(context::json).onFailure(context::fail);
+    }
+
+    /** Returns a handler that answers with the files below a path, which has no slash at its end. */
+    static Handler<RoutingContext> files(String prefix, StaticFiles files) {
+        return context -> files.find(context.vertx(), context.normalizedPath().substring(prefix.length()))
+                .map(file -> file.orElseThrow(
+                        () -> new PortalException(404, "not_found", "page not found; the portal is at /")))
+                .onSuccess(file -> StaticFiles.sendCacheable(context, file))
+                .onFailure(context::fail);
+    }
+
+    /** Answers a request that has failed. */
+    void failed(RoutingContext context) {
+        PortalException refusal = context.failure() == null || context.statusCode() < 500
+                ? new PortalException(context.statusCode(), "invalid_argument", "malformed request")
+                : refusal(new Exchange(context), context.failure());
+        if (!context.response().headWritten() && !context.response().closed()) {
+            context.response().setStatusCode(refusal.status());
+            context.json(JsonObject.of("code", refusal.reason(), "message", refusal.getMessage()));
+        }
+    }
+
+    /** Logs a refusal, unless another one has just been logged. */
+    void log(Exchange exchange, String reason, String text) {
+        if (lines.tryAcquire()) {
+            LOG.info("refused client={} reason={}: {}", exchange.client().getHostAddress(), reason, text);
+        }
+    }
+
+    /** A broker's message can name roles, rules and hosts, so it is only logged; the browser gets just the reason. */
+    PortalException refusal(Exchange exchange, Throwable failure) {
+        for (Throwable cause : Throwables.getCausalChain(failure)) {
+            if (cause instanceof PortalException own) {
+                return own;
+            }
+            if (cause instanceof CallFailedException) {
+                String reason = CallFailures.reason(cause);
+                log(exchange, reason, CallFailures.message(cause));
+                if (CallFailures.isTransient(cause)) {
+                    return new PortalException(503, "unavailable", "no broker responded in time; try again");
+                }
+                // If the broker rejects the gateway's credentials, that must not sign the user out.
+                boolean isAboutGateway = Status.fromThrowable(cause).getCode() == Status.Code.UNAUTHENTICATED;
+                return new PortalException(
+                        409, isAboutGateway ? "permission_denied" : reason, "request refused; see the gateway log");
+            }
+        }
+        if (lines.tryAcquire()) {
+            LOG.warn("a request of client={} failed", exchange.client(), failure);
+        }
+        return new PortalException(500, "internal", "internal error; see the gateway log");
+    }
+}

@@ -1,0 +1,207 @@
+package io.usher.node.gateway.portal;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.rdp.ClientAddresses;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.CreateSignInRequest;
+import io.usher.proto.v1.DeleteSignInRequest;
+import io.usher.proto.v1.FactorClient;
+import io.usher.proto.v1.GetSignInRequest;
+import io.usher.proto.v1.RedeemSignInLinkRequest;
+import io.usher.proto.v1.SecondFactorServiceGrpc;
+import io.usher.proto.v1.SignIn;
+import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.VerifySecondFactorRequest;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the cookie of a browser and its sign-in at the site in step. The cookie holds the token, a dot, and the sealed
+ * secrets. Thread-safe.
+ */
+final class SignInCookies {
+    private static final Logger LOG = LoggerFactory.getLogger(SignInCookies.class);
+
+    private static final String NAME = "usher";
+    private static final String FACTOR_REQUIRED = "second_factor_required";
+    private static final int SALT_BYTES = 16;
+    /** Brokers of earlier releases have no links. */
+    private static final Set<Status.Code> NO_SUCH_LINK = Set.of(Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED);
+
+    private final SiteClient brokers;
+    private final AccountChecks accounts;
+
+    SignInCookies(SiteClient brokers, AccountChecks accounts) {
+        this.brokers = brokers;
+        this.accounts = accounts;
+    }
+
+    /** Returns a route for people who are signed in. */
+    Function<Exchange, Future<JsonObject>> required(BiFunction<Exchange, Visitor, Future<JsonObject>> route) {
+        return exchange -> require(exchange).compose(visitor -> route.apply(exchange, visitor));
+    }
+
+    Future<Visitor> require(Exchange exchange) {
+        return find(exchange).map(found -> found.orElseThrow(PortalException::signedOut));
+    }
+
+    /** For a request that a page also makes by itself, and that must not keep an idle sign-in alive. */
+    Future<Visitor> requireInBackground(Exchange exchange) {
+        return find(exchange, exchange.cookie(NAME).orElse(""), true)
+                .map(found -> found.orElseThrow(PortalException::signedOut));
+    }
+
+    Future<Optional<Visitor>> find(Exchange exchange) {
+        return find(exchange, exchange.cookie(NAME).orElse(""), false);
+    }
+
+    private Future<Optional<Visitor>> find(Exchange exchange, String cookie, boolean isBackground) {
+        String[] parts = cookie.split("\\.", 2);
+        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        String token = parts[0];
+        GetSignInRequest request = GetSignInRequest.newBuilder()
+                .setToken(token)
+                .setBackground(isBackground)
+                .addAllCheckedMethods(accounts.methods())
+                .build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
+                .compose(answer -> {
+                    Visitor visitor = visitor(token, answer.getSignIn(), parts[1]);
+                    return answer.getCredential().isEmpty()
+                            ? Future.succeededFuture(Optional.of(visitor))
+                            : accounts.check(exchange, visitor, answer.getCredential());
+                })
+                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
+    }
+
+    private static Visitor visitor(String token, SignIn signIn, String sealed) {
+        Optional<JsonObject> secrets =
+                new Seal(token, signIn.getSalt().toByteArray()).open(Seal.Purpose.SECRETS, sealed);
+        return new Visitor(token, signIn, secrets.map(SignInSecrets::of).orElse(SignInSecrets.NONE));
+    }
+
+    /**
+     * Signs in a person whom the portal has authenticated.
+     *
+     * @param partial a request with the person, and the account at the provider if there is one
+     * @param forChecks see {@link AccountChecks#credential}
+     */
+    Future<Visitor> create(
+            Exchange exchange,
+            CreateSignInRequest.Builder partial,
+            SignInSecrets secrets,
+            String forChecks,
+            List<String> providerClaims) {
+        SignIn.Builder person = partial.getSignIn().toBuilder();
+        String token = SignInToken.create();
+        byte[] salt = Seal.randomBytes(SALT_BYTES);
+        // The provider limits its own attempts.
+        String browser = person.getMethod() == SignIn.Method.METHOD_OPENID_CONNECT ? "" : BrowserCookie.renew(exchange);
+        CreateSignInRequest request = partial.setSignIn(person.setSalt(ByteString.copyFrom(salt))
+                        .setClientAddress(ClientAddresses.text(exchange.client())))
+                .setToken(token)
+                .setBrowserSecret(browser)
+                .setCredential(AccountChecks.credential(new Seal(token, salt), forChecks))
+                .build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getCreateSignInMethod(), request))
+                .map(answer -> keep(exchange, new Visitor(token, answer.getSignIn(), secrets)))
+                .recover(cause -> CallFailures.reason(cause).equals(FACTOR_REQUIRED)
+                        ? exemptOrWait(exchange, new Visitor(token, request.getSignIn(), secrets), providerClaims)
+                        : Future.failedFuture(cause));
+    }
+
+    /** The browser gets its cookie in any case. It counts once the brokers have accepted a second factor for it. */
+    private Future<Visitor> exemptOrWait(Exchange exchange, Visitor waiting, List<String> providerClaims) {
+        VerifySecondFactorRequest exemption = VerifySecondFactorRequest.newBuilder()
+                .setClient(FactorClient.newBuilder()
+                        .setToken(waiting.token())
+                        .setAddress(exchange.client().getHostAddress()))
+                .addAllProviderClaims(providerClaims)
+                .build();
+        GetSignInRequest request =
+                GetSignInRequest.newBuilder().setToken(waiting.token()).build();
+        return exchange.after(brokers.callAsync(SecondFactorServiceGrpc.getVerifySecondFactorMethod(), exemption))
+                .compose(verdict -> {
+                    if (!verdict.getAccepted()) {
+                        setCookie(exchange, waiting);
+                        throw new PortalException(401, "second_factor_required", "a second factor is needed");
+                    }
+                    return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request));
+                })
+                .map(answer -> keep(exchange, new Visitor(waiting.token(), answer.getSignIn(), waiting.secrets())));
+    }
+
+    /** Returns the token in the cookie, whose sign-in may still wait for a second factor. */
+    String token(Exchange exchange) {
+        return exchange.cookie(NAME)
+                .map(cookie -> cookie.split("\\.", 2)[0])
+                .filter(SignInToken::isWellFormed)
+                .orElseThrow(PortalException::signedOut);
+    }
+
+    /** Signs in with the token of 'usher console': a sign-in to take over, or on a strict site a link to redeem. */
+    Future<Visitor> adopt(Exchange exchange, String token) {
+        return find(exchange, token + ".", false)
+                .compose(found -> found.isPresent() || !SignInToken.isWellFormed(token)
+                        ? Future.succeededFuture(found)
+                        : redeem(exchange, token))
+                .map(found -> found.filter(visitor -> visitor.signIn().getMethod() == SignIn.Method.METHOD_CALLER)
+                        .orElseThrow(() -> new PortalException(
+                                401, "link_ended", "the sign-in link is no longer valid; run 'usher console'")))
+                .map(visitor -> keep(exchange, visitor));
+    }
+
+    private Future<Optional<Visitor>> redeem(Exchange exchange, String link) {
+        String token = SignInToken.create();
+        RedeemSignInLinkRequest request = RedeemSignInLinkRequest.newBuilder()
+                .setLinkToken(link)
+                .setToken(token)
+                .setClientAddress(ClientAddresses.text(exchange.client()))
+                .build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getRedeemSignInLinkMethod(), request))
+                .map(answer -> Optional.of(new Visitor(token, answer.getSignIn(), SignInSecrets.NONE)))
+                .recover(cause ->
+                        NO_SUCH_LINK.contains(Status.fromThrowable(cause).getCode())
+                                ? Future.succeededFuture(Optional.empty())
+                                : Future.failedFuture(cause));
+    }
+
+    private static void setCookie(Exchange exchange, Visitor visitor) {
+        String sealed =
+                visitor.seal().close(Seal.Purpose.SECRETS, visitor.secrets().json());
+        exchange.setCookie(NAME, visitor.token() + "." + sealed);
+    }
+
+    private static Visitor keep(Exchange exchange, Visitor visitor) {
+        setCookie(exchange, visitor);
+        LOG.info(
+                "signed in client={} user='{}' by={}",
+                exchange.client().getHostAddress(),
+                visitor.user(),
+                visitor.signIn().getMethod());
+        return visitor;
+    }
+
+    /** Ends a sign-in at the site, and only then in the browser: a failure must not look like a sign-out. */
+    Future<Void> delete(Exchange exchange, String token) {
+        DeleteSignInRequest request =
+                DeleteSignInRequest.newBuilder().setToken(token).build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
+                .onSuccess(deleted -> exchange.removeCookie(NAME))
+                .mapEmpty();
+    }
+}

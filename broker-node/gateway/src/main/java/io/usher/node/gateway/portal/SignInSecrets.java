@@ -1,0 +1,42 @@
+package io.usher.node.gateway.portal;
+
+import io.vertx.core.json.JsonObject;
+
+/**
+ * The secrets of a sign-in that the browser keeps, sealed in its cookie.
+ *
+ * @param password for the logon at hosts; empty if the person typed none
+ * @param idToken for signing out at the OpenID Connect provider; empty for none
+ */
+record SignInSecrets(String password, String idToken) {
+    static final SignInSecrets NONE = new SignInSecrets("", "");
+
+    /**
+     * By default nginx fails a response whose headers exceed 4,096 bytes in total. Without its ID token a provider asks
+     * before it signs out.
+     */
+    private static final int LONGEST_ID_TOKEN = 1_900;
+
+    static SignInSecrets ofPassword(String password) {
+        return new SignInSecrets(password, "");
+    }
+
+    static SignInSecrets ofIdToken(String idToken) {
+        return new SignInSecrets("", idToken.length() <= LONGEST_ID_TOKEN ? idToken : "");
+    }
+
+    static SignInSecrets of(JsonObject json) {
+        return new SignInSecrets(json.getString("password"), json.getString("idToken"));
+    }
+
+    /** Padded, so that the length of the cookie does not reveal the length of the password. */
+    JsonObject json() {
+        return JsonObject.of(
+                "password", password, "idToken", idToken, "padding", " ".repeat(Math.floorMod(-password.length(), 64)));
+    }
+
+    @Override
+    public String toString() {
+        return "SignInSecrets";
+    }
+}

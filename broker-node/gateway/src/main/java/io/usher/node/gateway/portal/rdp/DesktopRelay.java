@@ -1,0 +1,169 @@
+package io.usher.node.gateway.portal.rdp;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.streams.ReadStream;
+import io.vertx.core.streams.WriteStream;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One desktop in one tab: passes bytes between the browser's WebSocket and the host. Neither side is read while the
+ * other one cannot take more, so a slow browser slows the host down and costs no memory here. Runs on the event loop of
+ * the WebSocket.
+ *
+ * <p>Binary messages are RDP. Text messages are for the page: an empty one is a heartbeat, a JSON object describes the
+ * host, and any other one is the reason why the connection ends.
+ */
+public final class DesktopRelay {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopRelay.class);
+
+    private static final long HEARTBEAT_MILLIS = 2_000;
+    /** Timeout for the first message, in heartbeats. */
+    private static final int BEATS_TO_ASK = 5;
+    /** Timeout for the RDP connection sequence, in heartbeats. */
+    private static final int BEATS_TO_CONNECT = 45;
+    /** Interval between checks that the connection is still allowed, in heartbeats. */
+    private static final int BEATS_TO_CHECK = 5;
+
+    /** Decides about the connection. Its futures complete on the relay's event loop. */
+    public interface Admission {
+
+        /** Returns where the token of the browser's first message leads, or fails with a {@link RelayException}. */
+        Future<Destination> open(String token);
+
+        /** Fails with a {@link RelayException} if a connection that was opened has to end. */
+        Future<Void> check();
+
+        /** Called once, when the connection has ended. */
+        void ended();
+    }
+
+    private final Vertx vertx;
+    private final ServerWebSocket browser;
+    private final HostConnector connector;
+    private final Admission admission;
+    private Optional<NetSocket> host = Optional.empty();
+    private Optional<ConnectionSequence> sequence = Optional.empty();
+    private Optional<TransferFilter> filter = Optional.empty();
+    private long timer;
+    private int beats;
+    private boolean hasAsked;
+    private boolean hasEnded;
+
+    /** Creates a relay that has not read anything yet. */
+    public DesktopRelay(Vertx vertx, ServerWebSocket browser, HostConnector connector, Admission admission) {
+        this.vertx = vertx;
+        this.browser = browser;
+        this.connector = connector;
+        this.admission = admission;
+    }
+
+    /** Relays until either side ends. */
+    public void start() {
+        timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> beat());
+        browser.closeHandler(closed -> end("browser_closed"));
+        browser.exceptionHandler(cause -> broke("browser_closed", cause));
+        browser.binaryMessageHandler(message -> {
+            try {
+                received(message);
+            } catch (RelayException e) {
+                fail(e);
+            }
+        });
+    }
+
+    private void received(Buffer message) {
+        if (hasEnded) {
+            return;
+        }
+        if (host.isPresent()) {
+            forward(filter.orElseThrow().pass(sequence.orElseThrow().pass(message)), browser, host.get());
+        } else if (hasAsked) {
+            throw RelayException.malformed("no data before the response");
+        } else {
+            hasAsked = true;
+            admission
+                    .open(CleanPath.token(message.getBytes()))
+                    .compose(destination -> {
+                        sequence = Optional.of(new ConnectionSequence(destination.logon()));
+                        filter = Optional.of(new TransferFilter(destination.blocked()));
+                        return connector.connect(destination);
+                    })
+                    .onSuccess(this::connected)
+                    .onFailure(this::fail);
+        }
+    }
+
+    private void connected(HostConnector.Connected connected) {
+        NetSocket socket = connected.socket();
+        if (hasEnded) {
+            socket.close();
+            return;
+        }
+        host = Optional.of(socket);
+        browser.write(connected.answer());
+        socket.handler(bytes -> forward(bytes, socket, browser));
+        socket.exceptionHandler(cause -> broke("host_closed", cause));
+        socket.endHandler(closed -> end("host_closed"));
+    }
+
+    private void forward(Buffer bytes, ReadStream<Buffer> from, WriteStream<Buffer> to) {
+        if (hasEnded || browser.isClosed()) {
+            return;
+        }
+        to.write(bytes);
+        if (to.writeQueueFull()) {
+            from.pause();
+            to.drainHandler(drained -> from.resume());
+        }
+    }
+
+    private void beat() {
+        beats++;
+        boolean isConnected = sequence.filter(ConnectionSequence::isOver).isPresent();
+        if (!isConnected && beats >= (hasAsked ? BEATS_TO_CONNECT : BEATS_TO_ASK)) {
+            fail(new RelayException("timeout", "the browser did not finish connecting in time"));
+            return;
+        }
+        if (isConnected && beats % BEATS_TO_CHECK == 0) {
+            admission.check().onFailure(this::fail);
+        }
+        if (!browser.isClosed() && !browser.writeQueueFull()) {
+            browser.writeTextMessage("");
+        }
+    }
+
+    private void fail(Throwable cause) {
+        if (cause instanceof RelayException known) {
+            LOG.info("ended client={} reason={}: {}", browser.remoteAddress(), known.reason(), known.getMessage());
+            end(known.reason());
+        } else {
+            LOG.warn("desktop connection of client={} failed", browser.remoteAddress(), cause);
+            end("internal");
+        }
+    }
+
+    private void broke(String reason, Throwable cause) {
+        LOG.debug("desktop connection of client={} was lost", browser.remoteAddress(), cause);
+        end(reason);
+    }
+
+    private void end(String reason) {
+        if (hasEnded) {
+            return;
+        }
+        hasEnded = true;
+        vertx.cancelTimer(timer);
+        host.ifPresent(NetSocket::close);
+        if (!browser.isClosed()) {
+            browser.writeTextMessage(reason);
+            browser.close();
+        }
+        admission.ended();
+    }
+}

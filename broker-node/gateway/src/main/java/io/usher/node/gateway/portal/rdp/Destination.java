@@ -1,0 +1,29 @@
+package io.usher.node.gateway.portal.rdp;
+
+import com.google.common.hash.HashCode;
+import io.usher.node.config.Address;
+import io.usher.proto.v1.Transfer;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The host that a desktop's connection goes to.
+ *
+ * @param addresses of the agent's RDP listener, in order of preference; at least one
+ * @param ticket admits the client at that listener
+ * @param certificate SHA-256 of the certificate that the session host must present, as reported by its agent
+ * @param blocked what must not pass between the browser and the host
+ */
+public record Destination(
+        List<Address> addresses, String ticket, HashCode certificate, LogonData logon, Set<Transfer> blocked) {
+    public Destination {
+        addresses = List.copyOf(addresses);
+        blocked = Set.copyOf(blocked);
+    }
+
+    /** Without the ticket. */
+    @Override
+    public String toString() {
+        return "Destination" + addresses;
+    }
+}

@@ -1,0 +1,135 @@
+package io.usher.node.gateway.portal.rdp;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.usher.node.config.Address;
+import io.usher.node.rdp.FirstPacket;
+import io.usher.node.wire.HostNames;
+import io.usher.node.wire.Sockets;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateEncodingException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** Connects to session hosts: sends the ticket to the RDP listener, then starts TLS with a pinned certificate. */
+public final class HostConnector {
+    private static final int CONNECT_MILLIS = 5_000;
+    /** A host that has not acknowledged data for this long is gone; the kernel alone would try for 15 minutes. */
+    private static final int UNACKNOWLEDGED_MILLIS = 60_000;
+    /** The agent's RDP listener waits for its own decision and for xrdp, and admits clients in turn. */
+    private static final int ANSWER_SECONDS = 25;
+
+    private static final int CONFIRM_BYTES = 19;
+    private static final int NEGOTIATION = 11;
+    private static final int NEGOTIATED = 2;
+    private static final int SELECTED_PROTOCOL = 15;
+    private static final int TLS = 1;
+
+    private final Vertx vertx;
+    private final NetClient client;
+
+    /**
+     * A connection on which the next byte is the first one inside TLS.
+     *
+     * @param answer the response for the browser
+     */
+    record Connected(NetSocket socket, Buffer answer) {}
+
+    /** Creates a connector. */
+    public HostConnector(Vertx vertx) {
+        this.vertx = vertx;
+        // Session hosts use self-signed certificates, so CA and host name checks are useless. The certificate is
+        // compared with the fingerprint from the agent after the handshake, before any data is sent.
+        this.client = vertx.createNetClient(new NetClientOptions()
+                .setConnectTimeout(CONNECT_MILLIS)
+                .setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
+                .setTrustAll(true)
+                .setHostnameVerificationAlgorithm(""));
+    }
+
+    Future<Connected> connect(Destination destination) {
+        return open(destination.addresses())
+                .compose(socket -> negotiate(socket, destination.ticket())
+                        .compose(confirm -> socket.upgradeToSsl().map(secured -> checked(socket, confirm, destination)))
+                        .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+                        .onFailure(cause -> socket.close()))
+                .recover(cause -> Future.failedFuture(
+                        cause instanceof RelayException
+                                ? cause
+                                : new RelayException(
+                                        "host_unreachable",
+                                        destination.addresses() + ": " + Sockets.errorMessage(cause))));
+    }
+
+    private Future<NetSocket> open(List<Address> addresses) {
+        return first(addresses, this::open);
+    }
+
+    private Future<NetSocket> open(Address address) {
+        return Future.fromCompletionStage(
+                        HostNames.resolveLater(InetSocketAddress.createUnresolved(address.host(), address.port())),
+                        vertx.getOrCreateContext())
+                .compose(found -> found.isEmpty()
+                        ? Future.failedFuture("cannot resolve " + address.host())
+                        : first(found, one -> client.connect(SocketAddress.inetSocketAddress(one))));
+    }
+
+    /** Returns the connection to the first place that accepts one. */
+    private static <T> Future<NetSocket> first(List<T> places, Function<T, Future<NetSocket>> connect) {
+        Future<NetSocket> first = connect.apply(places.get(0));
+        return places.size() == 1 ? first : first.recover(cause -> first(places.subList(1, places.size()), connect));
+    }
+
+    /** Returns the host's X.224 connection confirm. */
+    private static Future<Buffer> negotiate(NetSocket socket, String ticket) {
+        Promise<Buffer> confirmed = Promise.promise();
+        Buffer confirm = Buffer.buffer();
+        socket.exceptionHandler(confirmed::tryFail);
+        socket.closeHandler(closed -> confirmed.tryFail("the agent closed the connection; see the agent log"));
+        socket.handler(bytes -> {
+            if (confirmed.future().isComplete() || confirm.appendBuffer(bytes).length() < NEGOTIATION) {
+                return;
+            }
+            boolean hasNegotiation = confirm.getUnsignedShort(2) == CONFIRM_BYTES;
+            if (hasNegotiation && confirm.length() < CONFIRM_BYTES) {
+                return;
+            }
+            if (hasNegotiation
+                    && confirm.getByte(NEGOTIATION) == NEGOTIATED
+                    && confirm.getIntLE(SELECTED_PROTOCOL) == TLS) {
+                confirmed.tryComplete(confirm);
+            } else {
+                confirmed.tryFail(
+                        new RelayException("host_needs_client", "the host requires NLA or does not support TLS"));
+            }
+        });
+        socket.write(Buffer.buffer(FirstPacket.offeringTls(ticket))).onFailure(confirmed::tryFail);
+        return confirmed.future();
+    }
+
+    private static Connected checked(NetSocket socket, Buffer confirm, Destination destination) {
+        try {
+            byte[] certificate = socket.peerCertificates().get(0).getEncoded();
+            HashCode shown = Hashing.sha256().hashBytes(certificate);
+            if (!shown.equals(destination.certificate())) {
+                throw new RelayException(
+                        "host_certificate",
+                        "expected the certificate with SHA-256 " + destination.certificate() + " at "
+                                + socket.remoteAddress() + ", as reported by the agent, found " + shown);
+            }
+            return new Connected(socket, Buffer.buffer(CleanPath.connected(confirm.getBytes(), certificate)));
+        } catch (SSLPeerUnverifiedException | CertificateEncodingException e) {
+            throw new RelayException("host_certificate", "the host presented no certificate: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.usher.node.gateway.portal.rdp;
+
+/** Why a desktop's connection ends. */
+public final class RelayException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String reason;
+
+    /**
+     * Creates an exception.
+     *
+     * @param reason error code, which the page translates into a message
+     * @param message for the gateway's log
+     */
+    public RelayException(String reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    /** The browser has sent something that its RDP client never sends. */
+    static RelayException malformed(String expected) {
+        return new RelayException("protocol", "expected " + expected + " from the browser, found other bytes");
+    }
+
+    String reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,200 @@
+package io.usher.node.gateway.process;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.usher.client.SiteClient;
+import io.usher.node.config.Address;
+import io.usher.node.enrollment.CertificateRenewal;
+import io.usher.node.gateway.AssigningRouter;
+import io.usher.node.gateway.GatewayMetrics;
+import io.usher.node.gateway.SessionRequests;
+import io.usher.node.gateway.acme.AcmeRenewal;
+import io.usher.node.gateway.acme.CertificateMetrics;
+import io.usher.node.gateway.acme.SiteChallenges;
+import io.usher.node.gateway.agentless.AgentlessHosts;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.gateway.config.PublishedPort;
+import io.usher.node.gateway.portal.Portal;
+import io.usher.node.gateway.portal.PortalRenewal;
+import io.usher.node.process.ShutdownSignal;
+import io.usher.node.rdp.AcceptedClients;
+import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.ListenerSettings;
+import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.Router;
+import io.usher.node.web.MonitoringPort;
+import io.usher.node.wire.BrokerSecurity;
+import io.usher.node.wire.ServiceManager;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A gateway process: one RDP listener for each published port, and the portal. Closing it ends every connection through
+ * it.
+ */
+public final class GatewayProcess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayProcess.class);
+
+    /** An election takes a second or two, and a user at an RDP client waits somewhat longer than that. */
+    private static final Duration ASSIGNMENT = Duration.ofSeconds(10);
+
+    /**
+     * The RDP listeners of the hosts wait for their own decision and for xrdp, and admit clients in turn. The gateway
+     * waits longer than they do, so that it never cuts off a connection that a host would still accept.
+     */
+    private static final ListenerSettings.Limits LIMITS = new ListenerSettings.Limits(
+            Duration.ofSeconds(5), ASSIGNMENT.plusSeconds(2), Duration.ofSeconds(25), 256, 4096, 4096);
+
+    /** Room for as many users as an RDP port has, plus their browsers' HTTP connections. */
+    private static final ListenerSettings.Limits PORTAL_LIMITS = new ListenerSettings.Limits(
+            LIMITS.firstPacket(), LIMITS.decision(), LIMITS.connect(), 1024, 16_384, LIMITS.starting());
+
+    /** A client may reconnect before its first connection has ended. */
+    private static final int FEWEST_WAITING = 8;
+
+    private final SiteClient client;
+    private final List<RdpListener> listeners = new ArrayList<>();
+    private final List<GatewayMetrics.Port> measured = new ArrayList<>();
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private Optional<Portal> portal = Optional.empty();
+    private Optional<AcmeRenewal> acme = Optional.empty();
+    private Optional<AgentlessHosts> agentless = Optional.empty();
+    private Optional<MonitoringPort> monitoring = Optional.empty();
+
+    private GatewayProcess(SiteClient client) {
+        this.client = client;
+    }
+
+    /**
+     * Runs a gateway until the process is asked to end.
+     *
+     * @throws IOException as {@link #start} does
+     */
+    public static void run(GatewayConfig config) throws IOException, InterruptedException {
+        PortalRenewal.start(config.portal());
+        GatewayProcess node = start(config);
+        CertificateRenewal.of(config.tls(), config.brokers(), config.site()).ifPresent(renewal -> {
+            renewal.repeat(node.client::call);
+            new LearnedBrokers(config.brokers(), config.tls()).repeat(node.client::call);
+        });
+        ServiceManager.ready("accepting clients at "
+                + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
+        ShutdownSignal.await(node, "gateway");
+    }
+
+    /**
+     * Starts a gateway.
+     *
+     * @throws IOException if a file of the configuration cannot be read, or an address cannot be listened on
+     */
+    public static GatewayProcess start(GatewayConfig config) throws IOException {
+        List<String> brokers = new LearnedBrokers(config.brokers(), config.tls()).all();
+        GatewayProcess node = new GatewayProcess(BrokerSecurity.of(config.tls(), config.site())
+                .connections("usher-gateway")
+                .client(brokers, ASSIGNMENT));
+        try {
+            for (PublishedPort port : config.ports()) {
+                Router router = node.router(port.resource(), config);
+                node.listen(port, config, new RdpListener.Destinations(router, Optional.empty()));
+                LOG.info("serving resource {} at {}", port.resource(), port.listen());
+            }
+            if (config.portal().isPresent()) {
+                node.openPortal(config.portal().get(), config);
+            }
+            if (config.agentless().isPresent()) {
+                node.agentless = Optional.of(AgentlessHosts.start(new AgentlessHosts.Settings(
+                        config.agentless().get(),
+                        brokers,
+                        BrokerSecurity.of(config.tls(), config.site()),
+                        new AcceptedClients(config.clients().withoutTls(), List.of()))));
+            }
+            if (config.monitoring().isPresent()) {
+                node.monitor(config.monitoring().get());
+            }
+            return node;
+        } catch (IOException e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    private Router router(String resource, GatewayConfig config) {
+        AssigningRouter.Settings settings = new AssigningRouter.Settings(
+                "resources/" + resource,
+                config.name(),
+                config.users().keepDomain(),
+                config.users().perAddress());
+        return new AssigningRouter(settings, new SessionRequests(client));
+    }
+
+    private void openPortal(PortalConfig settings, GatewayConfig config) throws IOException {
+        Portal opened = Portal.open(settings, config.name(), client, registry);
+        portal = Optional.of(opened);
+        Router router = settings.resource()
+                .map(resource -> router(resource, config))
+                .orElse((routing, address) -> CompletableFuture.completedFuture(
+                        new Direction.Away("no_resource", "RDP clients at the portal need portal.resource")));
+        SiteChallenges challenges = new SiteChallenges(
+                client, settings.tls().map(PortalConfig.Tls::ownNames).orElse(List.of()));
+        listen(
+                new PublishedPort(settings.listen(), settings.resource().orElse("")),
+                config,
+                new RdpListener.Destinations(
+                        router,
+                        Optional.of(new RdpListener.WebServer(
+                                opened.socket(),
+                                challenges,
+                                settings.tls().isPresent(),
+                                settings.proxies()::contains))));
+        settings.tls()
+                .flatMap(PortalConfig.Tls::trustedFiles)
+                .ifPresent(files -> new CertificateMetrics(files).register(registry));
+        acme = settings.tls().flatMap(PortalConfig.Tls::acmeState).map(state -> AcmeRenewal.start(state, challenges));
+        LOG.info("the portal is at {}://{}/", settings.tls().isPresent() ? "https" : "http", settings.listen());
+    }
+
+    private void listen(PublishedPort port, GatewayConfig config, RdpListener.Destinations destinations)
+            throws IOException {
+        InetSocketAddress listen =
+                new InetSocketAddress(port.listen().host(), port.listen().port());
+        int waitingPerAddress = Math.max(FEWEST_WAITING, config.users().perAddress());
+        AcceptedClients accepted = new AcceptedClients(
+                config.clients().withoutTls(), config.clients().balancers());
+        ListenerSettings.Limits limits = destinations.webServer().isPresent() ? PORTAL_LIMITS : LIMITS;
+        RdpListener listener = RdpListener.open(listen, accepted, limits, waitingPerAddress, destinations);
+        listeners.add(listener);
+        measured.add(new GatewayMetrics.Port(port.listen().toString(), port.resource(), listener.counters()));
+    }
+
+    /** The configuration has been checked: the address is on loopback. A gateway whose ports are open is ready. */
+    private void monitor(Address listen) throws IOException {
+        registry.register(new GatewayMetrics(measured));
+        monitoring = Optional.of(MonitoringPort.open(
+                new InetSocketAddress(listen.host(), listen.port()),
+                Optional.empty(),
+                new MonitoringPort.Sources(registry, () -> true)));
+    }
+
+    /** Returns the addresses on which clients connect, in the order of the configuration. */
+    public List<InetSocketAddress> addresses() {
+        return listeners.stream().map(RdpListener::address).toList();
+    }
+
+    @Override
+    public void close() {
+        monitoring.ifPresent(MonitoringPort::close);
+        acme.ifPresent(AcmeRenewal::close);
+        listeners.forEach(RdpListener::close);
+        portal.ifPresent(Portal::close);
+        agentless.ifPresent(AgentlessHosts::close);
+        client.close();
+    }
+}

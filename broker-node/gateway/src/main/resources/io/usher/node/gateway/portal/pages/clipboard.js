@@ -1,0 +1,102 @@
+/*
+ * The clipboard where the page may not read it at will: in Firefox, and in Chromium until the user allows that. Pasting
+ * and copying by key need no permission. Otherwise the RDP client keeps both clipboards in step by itself.
+ */
+import { required } from "./elements.js";
+import { isTransferring } from "./files.js";
+import { dismiss, notify } from "./notice.js";
+import { text } from "./texts.js";
+
+/**
+ * @typedef {object} Screen
+ * @property {boolean} followsClipboard
+ * @property {() => boolean} hasFocus
+ * @property {() => void} focusScreen
+ * @property {(codes: string[]) => void} press
+ * @property {(text: string) => Promise<void>} setClipboard
+ * @property {any} client
+ */
+
+/**
+ * The text that the desktop has got from this computer.
+ * @type {string | undefined}
+ */
+let sent;
+// This computer's clipboard can change only while the user is in another window.
+let isDesktopNewer = false;
+
+/** @param {Screen} screen */
+export function setUpClipboard(screen) {
+  const { client } = screen;
+  onClick("paste", client.sendClipboardData, screen);
+  onClick("copy", client.saveRemoteClipboardData, screen);
+  client.onClipboardRemoteUpdateCallback(() => {
+    keepDesktopClipboard();
+    // Browsers allow this shortly after a key or a click, such as the one that has copied.
+    client.saveRemoteClipboardData().then(() => showCopyButton(false), () => showCopyButton(true));
+  });
+  addEventListener("blur", () => {
+    isDesktopNewer = false;
+  });
+  addEventListener("keydown", (event) => {
+    if (!screen.followsClipboard && screen.hasFocus() && isPaste(event) && !isDesktopNewer && !isTransferring()) {
+      // The client would keep the browser from pasting.
+      event.stopPropagation();
+      pasteNext(screen, event);
+    }
+  }, true);
+}
+
+/** The next paste takes what the desktop's clipboard has now. */
+export function keepDesktopClipboard() {
+  isDesktopNewer = true;
+  sent = undefined;
+}
+
+/** @param {KeyboardEvent} event */
+function isPaste({ ctrlKey, metaKey, shiftKey, altKey, key }) {
+  return !altKey && (key === "Insert" ? shiftKey && !ctrlKey : key.toLowerCase() === "v" && (ctrlKey || metaKey));
+}
+
+/**
+ * Gives the desktop the text that the browser is about to paste, and then the keys.
+ * @param {Screen} screen
+ * @param {KeyboardEvent} keys
+ */
+function pasteNext(screen, { code, shiftKey, ctrlKey, metaKey }) {
+  /** @type {string | undefined} */
+  let pasted;
+  const done = new AbortController();
+  addEventListener("paste", (event) => {
+    pasted = event.clipboardData?.getData("text/plain");
+  }, { signal: done.signal });
+  // The browser pastes, if it has anything to paste, before it runs the next task.
+  setTimeout(async () => {
+    done.abort();
+    if (pasted && pasted !== sent) {
+      sent = pasted;
+      await screen.setClipboard(pasted);
+    }
+    screen.press([...ctrlKey || metaKey ? ["ControlLeft"] : [], ...shiftKey ? ["ShiftLeft"] : [], code]);
+  });
+}
+
+/** @param {boolean} isNeeded */
+function showCopyButton(isNeeded) {
+  required("copy").hidden = !isNeeded;
+}
+
+/** @type {(id: string, transfer: () => Promise<void>, screen: Screen) => void} */
+function onClick(id, transfer, screen) {
+  required(id).addEventListener("click", async () => {
+    try {
+      await transfer();
+      showCopyButton(false);
+      dismiss("clipboard");
+    } catch (error) {
+      console.warn("clipboard:", error);
+      notify("clipboard", text("noClipboard"), { isError: true });
+    }
+    screen.focusScreen();
+  });
+}

@@ -1,0 +1,207 @@
+// Files go through the desktop's clipboard: an upload is pasted there, and what is copied there can be downloaded.
+import { element } from "./dom.js";
+import { required } from "./elements.js";
+import { dismiss, notify } from "./notice.js";
+import { language, text } from "./texts.js";
+
+/** @typedef {{ name: string, size: number, isDirectory?: boolean }} RemoteFile */
+/** @typedef {{ fileIndex: number, bytesTransferred: number }} Progress */
+/**
+ * The file transfer of the RDP client, for one connection.
+ * @typedef {object} Provider
+ * @property {(event: string, handler: (news: any) => void) => void} on
+ * @property {(files: File[]) => { completion: Promise<void> }} uploadFiles
+ * @property {(file: RemoteFile, index: number) => { completion: Promise<Blob> }} downloadFile
+ * @property {() => void} dispose aborts all transfers, and forgets the handlers
+ */
+/** @typedef {{ files: (File | RemoteFile)[], moved: number[], label: string, isUpload: boolean }} Transfer */
+
+// A download is in the browser's memory until it is complete.
+const MAX_BYTES = 500_000_000;
+const MAX_FILES = 100;
+const LIMITS = {
+  count: MAX_FILES,
+  size: new Intl.NumberFormat(language, { style: "unit", unit: "megabyte" }).format(MAX_BYTES / 1e6)
+};
+const TOPIC = "files";
+
+/** @type {{ provider: Provider, obstacle: { upload?: string, download?: string }, onClipboard(): void } | undefined} */
+let connection;
+/** @type {Transfer | undefined} */
+let transfer;
+
+export function setUpFiles() {
+  const picker = /** @type {HTMLInputElement} */ (required("picker"));
+  required("upload").title = `${text("upload")}. ${text("uploadLimit", LIMITS)}`;
+  required("upload-limit").textContent = text("uploadLimit", LIMITS);
+  required("upload").addEventListener("click", () => isPossible() && picker.click());
+  picker.addEventListener("change", () => {
+    upload([...picker.files ?? []]);
+    picker.value = "";
+  });
+  addEventListener("dragover", (event) => {
+    event.preventDefault();
+    required("drop").hidden = !connection || !event.dataTransfer?.types.includes("Files");
+  });
+  required("drop").addEventListener("dragleave", () => {
+    required("drop").hidden = true;
+  });
+  addEventListener("drop", (event) => {
+    // Otherwise the browser would leave the desktop to show the file.
+    event.preventDefault();
+    required("drop").hidden = true;
+    if ([...event.dataTransfer?.items ?? []].some((item) => item.webkitGetAsEntry()?.isDirectory)) {
+      refuse(text("noFolders"));
+    } else {
+      upload([...event.dataTransfer?.files ?? []]);
+    }
+  });
+}
+
+/**
+ * Transfers files over a connection until it ends.
+ * @param {Provider} provider
+ * @param {{ blocked: string[], hasFuse: boolean, onClipboard(): void }} terms the last is called when the desktop's
+ *   clipboard has got files
+ * @param {AbortSignal} ended
+ */
+export function transferFiles(provider, { blocked, hasFuse, onClipboard }, ended) {
+  /** @param {string} direction */
+  const isBlocked = (direction) => blocked.some((transfer) => transfer.endsWith(direction));
+  const upload = isBlocked("to_host") ? "uploadBlocked" : hasFuse ? undefined : "noFuse";
+  const download = isBlocked("from_host") ? "downloadBlocked" : undefined;
+  connection = { provider, obstacle: { upload, download }, onClipboard };
+  listen(provider);
+  ended.addEventListener("abort", () => {
+    connection = undefined;
+    dismiss(TOPIC);
+    if (transfer) {
+      transfer = undefined;
+      refuse(text("transferInterrupted"));
+    }
+  });
+}
+
+/** Whether connecting again would break a transfer. */
+export function isTransferring() {
+  return transfer !== undefined;
+}
+
+/** @param {Provider} provider */
+function listen(provider) {
+  provider.on("files-available", offer);
+  provider.on("upload-progress", showProgress);
+  provider.on("download-progress", showProgress);
+  provider.on("error", () => transfer && fail());
+}
+
+function cancel() {
+  transfer = undefined;
+  if (connection) {
+    connection.provider.dispose();
+    listen(connection.provider);
+  }
+}
+
+function fail() {
+  cancel();
+  refuse(text("transferFailed"));
+}
+
+/** @param {string} message */
+function refuse(message) {
+  notify(transfer ? "refusal" : TOPIC, message, { isError: true });
+}
+
+function isPossible() {
+  const obstacle = transfer?.moved.length ? "transferRunning" : connection?.obstacle.upload;
+  if (obstacle) {
+    refuse(text(obstacle));
+  }
+  return connection !== undefined && !obstacle;
+}
+
+/** @param {(File | RemoteFile)[]} files */
+function isWithinLimits(files) {
+  const large = files.find((file) => file.size > MAX_BYTES);
+  if (large || files.length > MAX_FILES) {
+    refuse(large ? text("tooLarge", { ...LIMITS, name: large.name }) : text("tooManyFiles", LIMITS));
+  }
+  return !large && files.length <= MAX_FILES;
+}
+
+/** @param {(File | RemoteFile)[]} files */
+function describe(files) {
+  return { name: files.length === 1 ? files[0].name : text("fileCount", { count: files.length }) };
+}
+
+/** @param {File[]} files */
+function upload(files) {
+  if (files.length === 0 || !isPossible() || !isWithinLimits(files)) {
+    return;
+  }
+  // The client takes no second upload while the first has not been pasted.
+  cancel();
+  const started = { files, moved: [], label: text("uploading", describe(files)), isUpload: true };
+  connection?.provider.uploadFiles(files).completion.catch(() => transfer === started && fail());
+  connection?.onClipboard();
+  // The host never asks for the content of an empty file, so nothing tells when that has been pasted.
+  transfer = files.some((file) => file.size > 0) ? started : undefined;
+  notify(TOPIC, text("pasteToUpload", describe(files)), { onClose: cancel });
+}
+
+/** @param {Progress} progress */
+function showProgress({ fileIndex, bytesTransferred }) {
+  if (!transfer) {
+    return;
+  }
+  const { files, moved, label, isUpload } = transfer;
+  moved[fileIndex] = Math.min(bytesTransferred, files[fileIndex].size);
+  const progress = moved.reduce((sum, bytes) => sum + bytes) / files.reduce((sum, file) => sum + file.size, 0);
+  if (isUpload && progress === 1) {
+    transfer = undefined;
+    notify(TOPIC, text("uploaded", describe(files)));
+  } else {
+    notify(TOPIC, label, { progress, onClose: cancel });
+  }
+}
+
+/** @param {RemoteFile[]} files what the user has copied on the desktop; xrdp lists nothing for a folder */
+function offer(files) {
+  connection?.onClipboard();
+  if (transfer?.moved.length) {
+    return;
+  }
+  transfer = undefined;
+  if (connection?.obstacle.download) {
+    refuse(text(connection.obstacle.download));
+  } else if (files.length === 0 || files.some((file) => file.isDirectory)) {
+    notify(TOPIC, text("noFolders"));
+  } else if (isWithinLimits(files)) {
+    notify(TOPIC, text("copied", describe(files)), { action: [text("downloadFiles"), () => download(files)] });
+  }
+}
+
+/** @param {RemoteFile[]} files */
+async function download(files) {
+  const started = { files, moved: [0], label: text("downloading", describe(files)), isUpload: false };
+  transfer = started;
+  notify(TOPIC, started.label, { progress: 0, onClose: cancel });
+  for (const [index, file] of files.entries()) {
+    const content = await connection?.provider.downloadFile(file, index).completion.catch((error) => {
+      console.warn("download:", error);
+    });
+    if (transfer !== started) {
+      return;
+    }
+    if (!content) {
+      fail();
+      return;
+    }
+    const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+    element("a", { href, download: file.name }).click();
+    URL.revokeObjectURL(href);
+  }
+  transfer = undefined;
+  dismiss(TOPIC);
+}

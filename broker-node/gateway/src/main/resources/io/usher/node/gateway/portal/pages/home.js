@@ -1,0 +1,192 @@
+// The first page: signing in, and then the tiles.
+import { Refusal, call } from "./api.js";
+import { byId, element } from "./dom.js";
+import { downloadRdpFile } from "./download.js";
+import { signInWithPassword } from "./new-password.js";
+import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
+import { favourites, showMenu } from "./tile-menu.js";
+import { matching, sections } from "./tiles.js";
+
+const REFRESH = 15_000;
+const STARTING = 3_000;
+
+let visitor;
+let tiles;
+
+// Runs what the user asked for, and says so if it fails.
+async function attempt(action) {
+  try {
+    await action();
+  } catch (error) {
+    if (!(error instanceof Refusal)) {
+      throw error;
+    }
+    if (error.code === "unauthenticated") {
+      await show({ ...visitor, user: undefined });
+    }
+    tell(error.code);
+  }
+}
+
+function tell(code) {
+  if (code === "second_factor_required") {
+    location.assign("factor.html");
+    return;
+  }
+  byId("problem").textContent = code ? problem(code) : "";
+  byId("problem").dataset.code = code ?? "";
+}
+
+async function show(found) {
+  visitor = found;
+  const isSignedIn = visitor.user !== undefined;
+  byId("sign-in").hidden = isSignedIn;
+  byId("provider").hidden = !visitor.provider;
+  byId("password-form").hidden = !visitor.password;
+  byId("bar").hidden = byId("workspace").hidden = !isSignedIn;
+  byId("console").hidden = !visitor.staff;
+  byId("user").textContent = visitor.user ?? "";
+  document.title = `${text(isSignedIn ? "workspace" : "signIn")} · Usher`;
+  if (!isSignedIn) {
+    byId(visitor.provider ? "provider" : "name").focus();
+  } else if (!goOn()) {
+    byId("title").focus();
+    await loadTiles();
+    document.head.append(byId("client").content);
+  }
+}
+
+// Leads to the page that sent the user here to sign in. It is kept across the visit to a provider.
+function goOn() {
+  if (sessionStorage.getItem("enroll")) {
+    location.replace("factor.html");
+    return true;
+  }
+  const next = sessionStorage.getItem("next");
+  sessionStorage.removeItem("next");
+  const isWanted = next === "console" && visitor.staff;
+  if (isWanted) {
+    location.replace("console/");
+  }
+  return isWanted;
+}
+
+async function loadTiles() {
+  const answer = await call("tiles");
+  if (new Refusal(byId("problem").dataset.code).isTemporary) {
+    tell();
+  }
+  // Drawing the same again would take the focus away.
+  if (JSON.stringify(answer.tiles) !== JSON.stringify(tiles)) {
+    tiles = answer.tiles;
+    drawTiles();
+  }
+}
+
+function drawTiles() {
+  const search = byId("search").value.trim();
+  const shown = matching(tiles ?? [], search);
+  byId("tiles").replaceChildren(...sections(shown, { download, showMenu: menu, favourites: favourites(visitor.user) }));
+  if (search) {
+    byId("found").textContent = text(shown.length > 0 ? "found" : "nothingFound", { count: shown.length, search });
+  } else {
+    byId("found").textContent = shown.length > 0 ? "" : text(visitor.staff ? "nothingForStaff" : "nothingForYou");
+  }
+}
+
+function menu(tile) {
+  attempt(async () => {
+    tell();
+    const before = favourites(visitor.user).join();
+    await showMenu(tile, visitor.user);
+    if (favourites(visitor.user).join() !== before) {
+      drawTiles();
+    }
+    await loadTiles();
+  });
+}
+
+function download(tile) {
+  attempt(async () => {
+    tell();
+    await downloadRdpFile(tile.id, tile.session).catch(async (error) => {
+      if (error.code === "session_not_found") {
+        await loadTiles();
+      }
+      throw error;
+    });
+    byId("found").textContent = text("downloaded");
+  });
+}
+
+async function signIn(event) {
+  event.preventDefault();
+  const form = byId("password-form");
+  if (form.getAttribute("aria-busy") === "true") {
+    return;
+  }
+  form.setAttribute("aria-busy", "true");
+  tell();
+  const request = { user: byId("name").value, password: byId("password").value };
+  await attempt(async () => show(await signInWithPassword(request)));
+  form.setAttribute("aria-busy", "false");
+  byId("password").value = "";
+  byId("password").focus();
+}
+
+async function start() {
+  const query = new URLSearchParams(location.search);
+  const token = new URLSearchParams(location.hash.slice(1)).get("sign-in");
+  const enroll = new URLSearchParams(location.hash.slice(1)).get("enroll");
+  if (enroll) {
+    sessionStorage.setItem("enroll", enroll);
+  }
+  history.replaceState(null, "", location.pathname);
+  if (token || query.has("next")) {
+    sessionStorage.setItem("next", query.get("next") ?? "console");
+  }
+  tell(query.get("problem"));
+  if (token) {
+    await attempt(() => call("sign-in-link", { token }));
+  }
+  const found = await call("visitor");
+  if (found.user !== undefined && query.get("problem")?.startsWith("provider_")) {
+    tell();
+  }
+  await show(found);
+}
+
+function refresh() {
+  if (document.hidden) {
+    return;
+  }
+  if (!visitor) {
+    attempt(start);
+  } else if (visitor.user !== undefined) {
+    attempt(loadTiles);
+  }
+}
+
+translatePage();
+byId("language").append(...Object.entries(LANGUAGES).map(([value, name]) => element("option", { value }, name)));
+byId("language").value = language;
+byId("language").addEventListener("change", (event) => {
+  localStorage.setItem("language", event.target.value);
+  location.reload();
+});
+byId("password-form").addEventListener("submit", signIn);
+byId("search").addEventListener("input", drawTiles);
+byId("search").addEventListener("keydown", ({ key }) => key === "Enter" && byId("tiles").querySelector("a")?.click());
+byId("sign-out").addEventListener("click", () => attempt(async () => location.assign((await call("sign-out")).next)));
+addEventListener("hashchange", () => attempt(start));
+document.addEventListener("visibilitychange", refresh);
+addEventListener("focus", refresh);
+// Also when the back button restores this page. An application that the user has just left may still be starting.
+addEventListener("pageshow", ({ persisted }) => {
+  if (persisted) {
+    refresh();
+  }
+  setTimeout(refresh, STARTING);
+});
+setInterval(refresh, REFRESH);
+await attempt(start);

@@ -1,0 +1,64 @@
+// Signing in with a password that turns out to have expired.
+import { Refusal, call } from "./api.js";
+import { required } from "./elements.js";
+import { text } from "./texts.js";
+
+/**
+ * Signs in, after asking for a new password if that is needed. Resolves with the gateway's answer.
+ * @param {{ user: string, password: string }} credentials
+ */
+export async function signInWithPassword(credentials) {
+  try {
+    return await call("sign-in", credentials);
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== "password_expired") {
+      throw error;
+    }
+  }
+  const [signIn, change] = [required("password-form"), /** @type {HTMLFormElement} */ (required("change-form"))];
+  [signIn.hidden, change.hidden] = [true, false];
+  try {
+    return await changePassword(change, credentials);
+  } finally {
+    [signIn.hidden, change.hidden] = [false, true];
+    change.reset();
+  }
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {{ user: string, password: string }} credentials
+ */
+async function changePassword(form, credentials) {
+  for (let problem = ""; ;) {
+    const [newPassword, repeated] = await ask(form, problem);
+    if (newPassword !== repeated) {
+      problem = text("passwordsDiffer");
+      continue;
+    }
+    try {
+      return await call("sign-in", { ...credentials, newPassword });
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.code !== "new_password_refused") {
+        throw error;
+      }
+      problem = text("passwordRefused", { reason: error.message });
+    }
+  }
+}
+
+/** @type {(form: HTMLFormElement, problem: string) => Promise<string[]>} */
+function ask(form, problem) {
+  const fields = [...form.querySelectorAll("input")];
+  form.reset();
+  form.ariaBusy = "false";
+  required("change-problem").textContent = problem;
+  fields[0].focus();
+  return new Promise((resolve) => {
+    form.onsubmit = (event) => {
+      event.preventDefault();
+      form.ariaBusy = "true";
+      resolve(fields.map((field) => field.value));
+    };
+  });
+}

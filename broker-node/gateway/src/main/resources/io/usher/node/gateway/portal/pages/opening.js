@@ -1,0 +1,248 @@
+// One click on a tile: what the page asks the brokers for, and what it shows about the result.
+import { Refusal, call, pause } from "./api.js";
+import { required } from "./elements.js";
+import { problem, text } from "./texts.js";
+
+/** @typedef {{ name: string, kind: string }} Description */
+/** @typedef {{ launch: string }} Seat */
+/** @typedef {{ resource: string, session?: string, reconnect?: boolean, fence?: string }} Target */
+/** @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string }} Report */
+
+// Intervals between reports on the session. They are short until the resource runs, which takes a minute at most.
+const STARTING_INTERVAL = 1_000;
+const RUNNING_INTERVAL = 5_000;
+const MAX_STARTING_REPORTS = 60;
+const REPORT_TIMEOUT = 5_000;
+// Reports after a disconnection. They count as use of the sign-in, so they do not go on for as long as the tab is open.
+const MAX_LATE_REPORTS = 60;
+
+// Reasons for which a connection ends: the session is gone, or it runs without this page.
+const GONE = ["ended", "ending", "not_started"];
+const DETACHED = ["taken_over", "disconnected"];
+// Reasons for which the brokers refuse the return to a session.
+const NO_RETURN = ["session_not_found", "host_is_lost"];
+
+/**
+ * By resource id; undefined for a resource that has no tile.
+ * @type {Map<string, Description | undefined>}
+ */
+const descriptions = new Map();
+
+export class Opening {
+  /** @type {Target} */
+  #target;
+  #assignedSession = "";
+  /**
+   * The latest list of running resources that was not empty.
+   * @type {string[]}
+   */
+  #running = [];
+  #hasFailed = false;
+  /** @type {Seat | undefined} */
+  #seat;
+
+  /** @param {Target} target */
+  constructor(target) {
+    this.#target = target;
+    this.#save();
+    required("failure").hidden = true;
+    required("failure-close").onclick = () => {
+      required("failure").hidden = true;
+    };
+  }
+
+  /** After a reload or the back button, the history entry has the session to return to. */
+  static ofThisPage() {
+    return history.state ? new Opening(history.state) : Opening.ofLink(location.href);
+  }
+
+  /** @param {string} link the address of a tile */
+  static ofLink(link) {
+    const query = new URL(link).searchParams;
+    return new Opening({ resource: query.get("resource") ?? "", session: query.get("session") ?? undefined });
+  }
+
+  get resource() {
+    return this.#target.resource;
+  }
+
+  get session() {
+    return this.#target.session;
+  }
+
+  request() {
+    const { resource, session, reconnect } = this.#target;
+    return { resource, session, reconnect };
+  }
+
+  /** @param {Description} description of the resource that was asked for */
+  describe({ name, kind }) {
+    descriptions.set(this.resource, { name, kind });
+    this.#showTitle();
+  }
+
+  /** @param {{ session: string, fence: string }} seat */
+  assigned({ session, fence }) {
+    this.#assignedSession = session;
+    if (!this.#target.reconnect) {
+      this.#target.fence = fence;
+    }
+  }
+
+  /** Gives up the session that the page has shown, if any, so that it gets a new one. Returns whether it had one. */
+  sessionLost() {
+    if (!this.#target.reconnect) {
+      return false;
+    }
+    this.#startOver();
+    return true;
+  }
+
+  /**
+   * Follows the session while it is shown.
+   * @param {Seat} seat
+   * @param {AbortSignal} signal
+   */
+  async watch(seat, signal) {
+    this.#seat = seat;
+    for (let reports = 0; !signal.aborted; reports++) {
+      const isStarting = !this.#hasFailed && !this.#running.includes(this.resource) && reports < MAX_STARTING_REPORTS;
+      // A hidden tab needs no news once it knows its session.
+      if (!document.hidden || isStarting) {
+        await this.refresh(seat, signal);
+      }
+      await pause(isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL);
+    }
+  }
+
+  /**
+   * Asks once what runs in the session. Without an answer the page keeps what it knows: the connection reports
+   * outages and sign-outs itself.
+   * @param {Seat} seat
+   * @param {AbortSignal} [signal] discards an answer that comes too late
+   * @returns {Promise<string | undefined>} the state of the launch
+   */
+  async refresh({ launch }, signal) {
+    try {
+      /** @type {Report} */
+      const report = await call("launch-state", { launch }, REPORT_TIMEOUT);
+      await learnDescriptions(report.running ?? []);
+      if (!signal?.aborted) {
+        this.#update(report);
+        return report.state;
+      }
+    } catch (error) {
+      if (!(error instanceof Refusal)) {
+        throw error;
+      }
+      console.warn("no report on the session:", error.code);
+    }
+    return undefined;
+  }
+
+  /**
+   * Follows a session whose host has closed the connection: after a log-off, a busy host takes a while to end it.
+   * Resolves with the reason if the session is gone after all.
+   * @param {AbortSignal} signal
+   * @returns {Promise<string | undefined>}
+   */
+  async lateEnd(signal) {
+    for (let reports = 0; this.#seat && reports < MAX_LATE_REPORTS && !signal.aborted; reports++) {
+      const state = await this.refresh(this.#seat, signal);
+      if (state && GONE.includes(state)) {
+        return state;
+      }
+      await pause(STARTING_INTERVAL);
+    }
+    return undefined;
+  }
+
+  /**
+   * Returns headline, detail and action for the end of the connection, and prepares the request of that action.
+   * @param {string} reason
+   * @returns {string[]}
+   */
+  end(reason) {
+    const words = this.#explain(reason);
+    if (GONE.includes(reason) || NO_RETURN.includes(reason)) {
+      this.#startOver();
+    }
+    required("failure").hidden = true;
+    required("name").textContent = descriptions.get(this.resource)?.name ?? "";
+    document.title = `${words[0]} · Usher`;
+    return words;
+  }
+
+  /** @param {string} reason */
+  #explain(reason) {
+    if (NO_RETURN.includes(reason)) {
+      return [text(reason === "host_is_lost" ? "notConnected" : "notRunning"), problem(reason), text("startAgain")];
+    }
+    // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
+    if (GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
+      return [this.#failure(), text("launchFailedAdvice"), text("tryAgain")];
+    }
+    if (reason === "ended") {
+      const hadDesktop = this.#shown().some((id) => descriptions.get(id)?.kind !== "application");
+      return [text("over"), hadDesktop ? problem(reason) : text("applicationsClosed"), text("openAgain")];
+    }
+    return reason === "ending" || DETACHED.includes(reason)
+      ? [text("over"), problem(reason), text("openAgain")]
+      : [text("notConnected"), problem(reason), text("tryAgain")];
+  }
+
+  /** @param {Report} report */
+  #update({ state, started, running = [], failedFence }) {
+    // The host has admitted the ticket and has a session: from now on, connecting again must start nothing.
+    if (started && state !== "pending") {
+      this.#target = { ...this.#target, session: this.#assignedSession, reconnect: true };
+      this.#save();
+    }
+    if (running.length > 0) {
+      this.#running = running;
+      this.#showTitle();
+    }
+    if (failedFence && failedFence === this.#target.fence && !this.#hasFailed) {
+      this.#hasFailed = true;
+      required("failure").hidden = false;
+      required("failure-text").textContent = `${this.#failure()} ${text("launchFailedAdvice")}`;
+      this.#showTitle();
+    }
+  }
+
+  #failure() {
+    return text("launchFailed", { name: descriptions.get(this.resource)?.name });
+  }
+
+  #shown() {
+    return this.#running.length > 0 || this.#hasFailed ? this.#running : [this.resource];
+  }
+
+  #showTitle() {
+    const names = this.#shown().flatMap((id) => descriptions.get(id)?.name ?? []).join(", ") || text("yourSession");
+    required("name").textContent = names;
+    document.title = `${names} · Usher`;
+  }
+
+  #startOver() {
+    this.#target = { resource: this.resource };
+    this.#running = [];
+    this.#hasFailed = false;
+    this.#save();
+  }
+
+  /** The address names no session, so that a bookmark of it keeps working. */
+  #save() {
+    history.replaceState(this.#target, "", `?${new URLSearchParams({ resource: this.resource })}`);
+  }
+}
+
+/** @param {string[]} ids */
+async function learnDescriptions(ids) {
+  const unknown = ids.filter((id) => !descriptions.has(id));
+  if (unknown.length > 0) {
+    /** @type {{ tiles: (Description & { id: string })[] }} */
+    const { tiles } = await call("tiles", {}, REPORT_TIMEOUT);
+    unknown.forEach((id) => descriptions.set(id, tiles.find((tile) => tile.id === id)));
+  }
+}

@@ -1,0 +1,73 @@
+/*
+ * Watches the WebSocket of the RDP client. The gateway sends texts between the binary messages of RDP: an empty one
+ * every two seconds, a JSON object about the host, and at the end the reason. The client opens its socket itself and
+ * knows nothing of these texts or of sound, so it is given a class of sockets that takes them out.
+ */
+import { SoundChannel } from "./sound-channel.js";
+import { play } from "./speaker.js";
+
+// Four heartbeats.
+const SILENCE = 8_000;
+
+const NativeWebSocket = WebSocket;
+
+// Resolves when the next socket that is opened has ended: with the gateway's reason, or "unreachable" without one.
+export function endOfNextSocket(onHost) {
+  return new Promise((resolve) => {
+    globalThis.WebSocket = class extends NativeWebSocket {
+      constructor(...parameters) {
+        super(...parameters);
+        watch(this, resolve, onHost);
+        takeSoundOut(this);
+      }
+    };
+  });
+}
+
+function takeSoundOut(socket) {
+  let channel;
+  socket.addEventListener("message", (event) => {
+    if (!channel) {
+      // The first message is the gateway's answer, and no RDP.
+      channel = new SoundChannel((packet) => socket.send(packet), play);
+    } else if (event.isTrusted) {
+      const { buffer } = channel.filter(new Uint8Array(event.data));
+      if (buffer !== event.data) {
+        event.stopImmediatePropagation();
+        if (buffer.byteLength > 0) {
+          socket.dispatchEvent(new MessageEvent("message", { data: buffer }));
+        }
+      }
+    }
+  });
+}
+
+function watch(socket, ended, onHost) {
+  let heard = performance.now();
+  let looked = heard;
+  const watchdog = setInterval(() => {
+    const now = performance.now();
+    // After the page itself stood still, messages may wait to be delivered.
+    if (now - looked < SILENCE / 2 && now - heard > SILENCE) {
+      end("unreachable");
+    }
+    looked = now;
+  }, 1_000);
+  function end(reason) {
+    clearInterval(watchdog);
+    ended(reason);
+    socket.close();
+  }
+  socket.addEventListener("close", () => end("unreachable"));
+  socket.addEventListener("message", (event) => {
+    heard = performance.now();
+    if (typeof event.data === "string") {
+      event.stopImmediatePropagation();
+      if (event.data.startsWith("{")) {
+        onHost(JSON.parse(event.data));
+      } else if (event.data) {
+        end(event.data);
+      }
+    }
+  });
+}

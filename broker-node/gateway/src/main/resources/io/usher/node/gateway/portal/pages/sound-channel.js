@@ -1,0 +1,187 @@
+/*
+ * The client's side of RDP's sound channel, rdpsnd (MS-RDPEA), for 16-bit stereo PCM.
+ *
+ * The RDP client plays no sound, and ends the session when it gets any. It does join the channel if it has a printer,
+ * so the page gives it one and takes the channel out of the host's stream. This module can go when IronRDP's web client
+ * has a backend for rdpsnd.
+ */
+
+const TPKT = 3;
+/** Where MCS begins, behind TPKT and X.224. */
+const MCS = 7;
+const ATTACH_USER_CONFIRM = 0x2e;
+const SEND_DATA_REQUEST = 0x64;
+const SEND_DATA_INDICATION = 0x68;
+const IO_CHANNEL = 1003;
+
+const CHUNK_HEADER = 8;
+const FIRST_CHUNK = 1;
+const LAST_CHUNK = 2;
+/** A message has its length in 16 bits. */
+const MAX_MESSAGE = 0x10010;
+
+const WAVE_INFO = 2;
+const WAVE_CONFIRM = 5;
+const TRAINING = 6;
+const FORMATS = 7;
+const FORMATS_HEADER = 24;
+const FORMAT_HEADER = 18;
+const PCM = 1;
+/** The last version in which every block of samples follows a Wave Info. */
+const VERSION = 5;
+
+/** @type {(bytes: Uint8Array, at: number) => number} */
+const littleEndian = (bytes, at) => bytes[at] | bytes[at + 1] << 8;
+/** @type {(bytes: Uint8Array, at: number) => number} */
+const bigEndian = (bytes, at) => bytes[at] << 8 | bytes[at + 1];
+/** @type {(value: number) => number[]} */
+const twoBytes = (value) => [value & 0xff, value >> 8];
+
+/** @param {Uint8Array[]} parts */
+function join(parts) {
+  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  parts.reduce((at, part) => {
+    whole.set(part, at);
+    return at + part.length;
+  }, 0);
+  return whole;
+}
+
+/**
+ * Returns the length of the packet at the start, which is TPKT or on the fast path; 0 while that is unknown.
+ * @param {Uint8Array} bytes
+ */
+function packetLength(bytes) {
+  if (bytes.length < 4) {
+    return 0;
+  }
+  if (bytes[0] === TPKT) {
+    return bigEndian(bytes, 2);
+  }
+  return bytes[1] & 0x80 ? bigEndian(bytes, 1) & 0x7fff : bytes[1];
+}
+
+/** The channel of one connection. */
+export class SoundChannel {
+  #send;
+  #play;
+  /** The start of a packet that cannot be judged yet. */
+  #held = new Uint8Array();
+  /** How much is still to come of a picture, which passes as it arrives. */
+  #passing = 0;
+  /** @type {number[]} */
+  #user = [];
+  #channel = 0;
+  #message = new Uint8Array();
+  #sampleRate = 0;
+  /** @type {Uint8Array | undefined} */
+  #waveInfo;
+
+  /**
+   * @param {(packet: Uint8Array<ArrayBuffer>) => void} send to the host
+   * @param {(samples: Int16Array, sampleRate: number) => void} play gets left and right samples in turn
+   */
+  constructor(send, play) {
+    this.#send = send;
+    this.#play = play;
+  }
+
+  /**
+   * Takes the next bytes of the host, and returns those for the RDP client: the same array if that is all of them.
+   * @param {Uint8Array<ArrayBuffer>} bytes
+   */
+  filter(bytes) {
+    let rest = this.#held.length > 0 ? join([this.#held, bytes]) : bytes;
+    let isUnchanged = rest === bytes;
+    const passed = [];
+    while (rest.length > 0) {
+      const length = this.#passing || packetLength(rest);
+      const isPicture = this.#passing > 0 || rest[0] !== TPKT;
+      if (length === 0 || !isPicture && length > rest.length) {
+        break;
+      }
+      const part = rest.subarray(0, length);
+      this.#passing = length - part.length;
+      if (isPicture || !this.#take(part)) {
+        passed.push(part);
+      } else {
+        isUnchanged = false;
+      }
+      rest = rest.subarray(length);
+    }
+    this.#held = rest.slice();
+    return isUnchanged && rest.length === 0 ? bytes : join(passed);
+  }
+
+  /**
+   * Returns whether a TPKT packet belongs to this channel.
+   * @param {Uint8Array} packet
+   */
+  #take(packet) {
+    if (packet[MCS] === ATTACH_USER_CONFIRM) {
+      this.#user = [...packet.subarray(MCS + 2, MCS + 4)];
+    }
+    const channel = bigEndian(packet, MCS + 3);
+    if (packet[MCS] !== SEND_DATA_INDICATION || channel === IO_CHANNEL) {
+      return false;
+    }
+    const chunk = packet.subarray(packet[MCS + 6] & 0x80 ? MCS + 8 : MCS + 7);
+    const [flags, data] = [chunk[4], chunk.subarray(CHUNK_HEADER)];
+    // The host begins with its formats. The clipboard has a message of the same type, but with 0 for that length.
+    if (!this.#channel && flags & FIRST_CHUNK && data[0] === FORMATS && littleEndian(data, 2) === data.length - 4) {
+      this.#channel = channel;
+    }
+    if (channel !== this.#channel) {
+      return false;
+    }
+    this.#message = join(flags & FIRST_CHUNK ? [data] : [this.#message.subarray(0, MAX_MESSAGE), data]);
+    if (flags & LAST_CHUNK) {
+      this.#receive(this.#message);
+    }
+    return true;
+  }
+
+  /** @param {Uint8Array<ArrayBuffer>} message */
+  #receive(message) {
+    const info = this.#waveInfo;
+    this.#waveInfo = undefined;
+    if (info) {
+      // The first four bytes of the samples came with the Wave Info.
+      this.#play(new Int16Array(join([info.subarray(12, 16), message.subarray(4, message.length & ~3)]).buffer),
+        this.#sampleRate);
+      this.#answer(WAVE_CONFIRM, [info[4], info[5], info[8], 0]);
+    } else if (message[0] === WAVE_INFO && message.length >= 16 && this.#sampleRate) {
+      this.#waveInfo = message;
+    } else if (message[0] === TRAINING) {
+      this.#answer(TRAINING, [...message.subarray(4, 8)]);
+    } else if (message[0] === FORMATS) {
+      this.#chooseFormat(message);
+    }
+  }
+
+  /** @param {Uint8Array} offer */
+  #chooseFormat(offer) {
+    const formats = [];
+    for (let at = FORMATS_HEADER; at + FORMAT_HEADER <= offer.length;) {
+      formats.push(offer.subarray(at, at += FORMAT_HEADER + littleEndian(offer, at + 16)));
+    }
+    const chosen = formats.find((format) =>
+      littleEndian(format, 0) === PCM && littleEndian(format, 2) === 2 && littleEndian(format, 14) === 16);
+    this.#sampleRate = chosen ? littleEndian(chosen, 4) + 0x10000 * littleEndian(chosen, 6) : 0;
+    const [isAlive, volume, pitchAndPort] = [[1, 0, 0, 0], [0xff, 0xff, 0xff, 0xff], [0, 0, 0, 0, 0, 0]];
+    this.#answer(FORMATS,
+      [...isAlive, ...volume, ...pitchAndPort, chosen ? 1 : 0, 0, 0, ...twoBytes(VERSION), 0, ...chosen ?? []]);
+  }
+
+  /**
+   * @param {number} type
+   * @param {number[]} body
+   */
+  #answer(type, body) {
+    const message = [type, 0, ...twoBytes(body.length), ...body];
+    const chunk = [...twoBytes(message.length), 0, 0, FIRST_CHUNK | LAST_CHUNK, 0, 0, 0, ...message];
+    const data = [SEND_DATA_REQUEST, ...this.#user, ...twoBytes(this.#channel).reverse(), 0x70,
+      ...twoBytes(0x8000 | chunk.length).reverse(), ...chunk];
+    this.#send(Uint8Array.of(TPKT, 0, ...twoBytes(MCS + data.length).reverse(), 2, 0xf0, 0x80, ...data));
+  }
+}

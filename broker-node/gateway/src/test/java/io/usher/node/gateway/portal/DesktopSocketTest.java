@@ -1,0 +1,233 @@
+package io.usher.node.gateway.portal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.usher.node.gateway.portal.rdp.BrowserBytes;
+import io.usher.node.wire.SignInToken;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The WebSocket of a desktop, between a browser and a host that the test plays. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DesktopSocketTest {
+    private static final Duration TIMEOUT = Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS);
+    private static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
+    private static final byte[] NEEDS_NLA = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 3, 0, 8, 0, 5, 0, 0, 0};
+
+    private PortalFixture portal;
+    private String cookie;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        portal = new PortalFixture(folder);
+    }
+
+    @BeforeEach
+    void signIn() throws Exception {
+        portal.site.certificate.set(portal.fingerprint);
+        portal.site.oneTimePassword.set("");
+        cookie = portal.cookieOf("alice");
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        portal.close();
+    }
+
+    @Test
+    @Tag("slow")
+    void theHostGetsTheTypedPasswordAndASignOutEndsTheDesktop() throws Exception {
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+            byte[] first =
+                    host.getInputStream().readNBytes(BrowserBytes.sequence().length());
+            assertThat(first).containsSequence(("alice\0" + FakeSite.PASSWORD).getBytes(StandardCharsets.UTF_16LE));
+
+            portal.site.signIns.clear();
+
+            assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("unauthenticated");
+        }
+    }
+
+    @Test
+    void aOneTimePasswordReplacesTheTypedOne() throws Exception {
+        portal.site.oneTimePassword.set("usher-once-1");
+        portal.site.logons.clear();
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+
+            assertThat(host.getInputStream().readNBytes(BrowserBytes.sequence().length()))
+                    .containsSequence("alice\0usher-once-1".getBytes(StandardCharsets.UTF_16LE));
+            assertThat(portal.site.signIns.keySet().stream().map(SignInToken::sha256))
+                    .contains(portal.site.logons.get(0).getSignInTokenSha256());
+        }
+    }
+
+    @Test
+    void aHostWithAnotherCertificateGetsNoByte() throws Exception {
+        portal.site.certificate.set(new byte[32]);
+        Tab tab = launch();
+
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_certificate");
+            assertThat(host.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aHostThatRequiresNlaIsLeftToAProgram() throws Exception {
+        Tab tab = launch();
+
+        try (Socket door = door(NEEDS_NLA)) {
+            assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_needs_client");
+            assertThat(door.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aBrowserThatDoesNotReadHoldsTheHostUpAndLosesNothing() throws Exception {
+        AtomicLong all = new AtomicLong(96 << 20);
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+            tab.isReading.set(false);
+            long before = tab.received.get();
+            AtomicLong written = new AtomicLong();
+            CompletableFuture<Void> painting = CompletableFuture.runAsync(() -> paint(host, written, all));
+
+            AtomicLong seen = new AtomicLong(-1);
+            await().atMost(TIMEOUT)
+                    .during(Duration.ofSeconds(1))
+                    .until(() -> written.get() > 0 && seen.getAndSet(written.get()) == written.get());
+            assertThat(written).as("what the kernel's buffers hold").hasValueLessThan(all.get() / 2);
+
+            // Enough to show that the host goes on: encrypting all the rest takes most of a minute here.
+            all.set(written.get() + (4 << 20));
+            tab.socket.request(Long.MAX_VALUE);
+            assertThat(painting).succeedsWithin(TIMEOUT);
+            await().atMost(TIMEOUT).until(() -> tab.received.get() == before + all.get());
+        }
+    }
+
+    @Test
+    void aLaunchOfAnotherSignInLeadsNowhere() throws Exception {
+        Tab tab = new Tab(portal.origin, cookie);
+
+        tab.send(BrowserBytes.request(portal.launch(portal.cookieOf("bob"))));
+
+        assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("invalid_argument");
+    }
+
+    @Test
+    void pagesOfOtherSitesAndStrangersGetNoSocket() {
+        assertThatThrownBy(() -> new Tab("https://elsewhere.example", cookie))
+                .hasCauseInstanceOf(WebSocketHandshakeException.class);
+        assertThatThrownBy(() -> new Tab(portal.origin, "a=b")).hasCauseInstanceOf(WebSocketHandshakeException.class);
+    }
+
+    private Tab launch() throws IOException, InterruptedException {
+        Tab tab = new Tab(portal.origin, cookie);
+        tab.send(BrowserBytes.request(portal.launch(cookie)));
+        return tab;
+    }
+
+    private Socket door(byte[] answer) throws IOException {
+        Socket door = portal.host.accept();
+        door.setSoTimeout(PortalFixture.TIMEOUT_MILLIS);
+        byte[] request = door.getInputStream().readNBytes(11 + FakeSite.TICKET.length() + 2 + 8);
+        assertThat(new String(request, StandardCharsets.ISO_8859_1)).contains(FakeSite.TICKET + "\r\n");
+        door.getOutputStream().write(answer);
+        return door;
+    }
+
+    private SSLSocket secured(Socket door) throws IOException {
+        SSLSocket secured = (SSLSocket) portal.tls.getSocketFactory().createSocket(door, null, true);
+        secured.startHandshake();
+        return secured;
+    }
+
+    private static void paint(Socket host, AtomicLong written, AtomicLong all) {
+        byte[] picture = new byte[1 << 16];
+        try {
+            while (written.get() < all.get()) {
+                host.getOutputStream().write(picture);
+                written.addAndGet(picture.length);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private final class Tab implements WebSocket.Listener {
+        final CompletableFuture<String> reason = new CompletableFuture<>();
+        final AtomicLong received = new AtomicLong();
+        final AtomicBoolean isReading = new AtomicBoolean(true);
+        final WebSocket socket;
+
+        private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
+
+        Tab(String origin, String cookie) {
+            socket = portal.browser
+                    .newWebSocketBuilder()
+                    .header("origin", origin)
+                    .header("cookie", cookie)
+                    .buildAsync(URI.create("wss://127.0.0.1:" + portal.port + "/api/desktop"), this)
+                    .join();
+        }
+
+        void send(byte[] message) {
+            socket.sendBinary(ByteBuffer.wrap(message), true).join();
+        }
+
+        void connect() {
+            assertThat(answered).succeedsWithin(TIMEOUT);
+            send(BrowserBytes.sequence().getBytes());
+        }
+
+        @Override
+        public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
+            received.addAndGet(data.remaining());
+            if (last) {
+                answered.complete(true);
+            }
+            if (isReading.get()) {
+                from.request(1);
+            }
+            return CompletableFuture.completedFuture(true);
+        }
+
+        @Override
+        public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+            if (!text.isEmpty()) {
+                reason.complete(text.toString());
+            }
+            from.request(1);
+            return CompletableFuture.completedFuture(true);
+        }
+    }
+}

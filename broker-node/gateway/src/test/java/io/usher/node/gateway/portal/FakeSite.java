@@ -1,0 +1,219 @@
+package io.usher.node.gateway.portal;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Durations;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCalls;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.BeginSignInAttemptRequest;
+import io.usher.proto.v1.BeginSignInAttemptResponse;
+import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.ConfirmSignInResponse;
+import io.usher.proto.v1.CreateSignInResponse;
+import io.usher.proto.v1.DeleteSignInResponse;
+import io.usher.proto.v1.FinishSignInAttemptRequest;
+import io.usher.proto.v1.FinishSignInAttemptResponse;
+import io.usher.proto.v1.GetSessionResponse;
+import io.usher.proto.v1.GetSignInRequest;
+import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.ListSessionsResponse;
+import io.usher.proto.v1.ListUserResourcesResponse;
+import io.usher.proto.v1.LogonServiceGrpc;
+import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.PrepareLogonResponse;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.SignIn;
+import io.usher.proto.v1.SignInAttemptServiceGrpc;
+import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.UserResource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** A broker with one desktop on one host, where everybody has the same password. */
+final class FakeSite implements AutoCloseable {
+    static final String PASSWORD = "correct hörse";
+    static final String TICKET = "the-ticket";
+    static final String LOCKED = "locked";
+
+    final Map<String, SignIn> signIns = new ConcurrentHashMap<>();
+    final List<AssignSessionRequest> assignments = new CopyOnWriteArrayList<>();
+    final AtomicReference<byte[]> certificate = new AtomicReference<>();
+    final AtomicReference<String> oneTimePassword = new AtomicReference<>("");
+    final List<PrepareLogonRequest> logons = new CopyOnWriteArrayList<>();
+    final AtomicBoolean isDown = new AtomicBoolean();
+    /** The resource to which the latest listing was limited. */
+    final AtomicReference<String> listedResource = new AtomicReference<>("");
+    /** The session of every user. */
+    final AtomicReference<Session> session = new AtomicReference<>(Session.getDefaultInstance());
+
+    /** Of each token. It is handed out with every read while checks are due. */
+    final Map<String, String> credentials = new ConcurrentHashMap<>();
+
+    final AtomicBoolean areChecksDue = new AtomicBoolean();
+    final AtomicBoolean areAgentsAway = new AtomicBoolean();
+    /** Whether it counts attempts; brokers of earlier releases do not. */
+    final AtomicBoolean countsAttempts = new AtomicBoolean();
+
+    final List<BeginSignInAttemptRequest> begun = new CopyOnWriteArrayList<>();
+    final List<FinishSignInAttemptRequest> finished = new CopyOnWriteArrayList<>();
+    final List<GetSignInRequest> reads = new CopyOnWriteArrayList<>();
+
+    private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
+    private final Server server;
+
+    FakeSite(String host) throws IOException {
+        serveSignIns();
+        servePasswords();
+        serveDesktop(host);
+        NettyServerBuilder builder =
+                NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        services.values().forEach(service -> builder.addService(service.build()));
+        server = builder.build().start();
+    }
+
+    private void servePasswords() {
+        serve(LogonServiceGrpc.getCheckPasswordMethod(), request -> {
+            if (areAgentsAway.get()) {
+                throw Status.FAILED_PRECONDITION.asRuntimeException();
+            }
+            return CheckPasswordResponse.newBuilder()
+                    .setAccepted(request.getPassword().equals(PASSWORD))
+                    .setAccount(request.getUser())
+                    .addGroups("staff")
+                    .build();
+        });
+        serve(SignInAttemptServiceGrpc.getBeginSignInAttemptMethod(), request -> {
+            if (!countsAttempts.get()) {
+                throw Status.UNIMPLEMENTED.asRuntimeException();
+            }
+            begun.add(request);
+            return request.getUser().equals(LOCKED)
+                    ? BeginSignInAttemptResponse.newBuilder()
+                            .setRetryDelay(Durations.fromMillis(89_500))
+                            .build()
+                    : BeginSignInAttemptResponse.getDefaultInstance();
+        });
+        serve(SignInAttemptServiceGrpc.getFinishSignInAttemptMethod(), request -> {
+            finished.add(request);
+            return FinishSignInAttemptResponse.getDefaultInstance();
+        });
+    }
+
+    private void serveSignIns() {
+        serve(SignInServiceGrpc.getCreateSignInMethod(), request -> {
+            signIns.put(request.getToken(), request.getSignIn());
+            credentials.put(request.getToken(), request.getCredential());
+            return CreateSignInResponse.newBuilder()
+                    .setSignIn(request.getSignIn())
+                    .build();
+        });
+        serve(SignInServiceGrpc.getGetSignInMethod(), request -> {
+            SignIn signIn = Optional.ofNullable(signIns.get(request.getToken()))
+                    .orElseThrow(Status.NOT_FOUND::asRuntimeException);
+            reads.add(request);
+            boolean isDue =
+                    areChecksDue.get() && request.getCheckedMethodsList().contains(signIn.getMethod());
+            return GetSignInResponse.newBuilder()
+                    .setSignIn(signIn)
+                    .setCredential(isDue ? credentials.getOrDefault(request.getToken(), "") : "")
+                    .build();
+        });
+        serve(SignInServiceGrpc.getConfirmSignInMethod(), request -> {
+            credentials.put(request.getToken(), request.getCredential());
+            SignIn changed = signIns.computeIfPresent(
+                    request.getToken(),
+                    (token, old) -> old.toBuilder()
+                            .clearGroups()
+                            .addAllGroups(request.getGroupsList())
+                            .build());
+            return ConfirmSignInResponse.newBuilder()
+                    .setSignIn(Objects.requireNonNull(changed))
+                    .build();
+        });
+        serve(SignInServiceGrpc.getDeleteSignInMethod(), request -> {
+            signIns.remove(request.getToken());
+            return DeleteSignInResponse.getDefaultInstance();
+        });
+    }
+
+    private void serveDesktop(String host) {
+        serve(
+                SessionServiceGrpc.getListSessionsMethod(),
+                request -> ListSessionsResponse.newBuilder()
+                        .addSessions(session.get())
+                        .build());
+        serve(
+                SessionServiceGrpc.getGetSessionMethod(),
+                request -> GetSessionResponse.newBuilder()
+                        .setSession(session.get())
+                        .build());
+        serve(ResourceServiceGrpc.getListUserResourcesMethod(), request -> {
+            listedResource.set(request.getResource());
+            return ListUserResourcesResponse.newBuilder()
+                    .addResources(UserResource.newBuilder().setResource("resources/office"))
+                    .build();
+        });
+        serve(SessionServiceGrpc.getAssignSessionMethod(), request -> {
+            assignments.add(request);
+            return AssignSessionResponse.newBuilder()
+                    .setAssignment(Assignment.newBuilder()
+                            .setSession("sessions/s-1-0")
+                            .setFence("7")
+                            .setEndpoint(host)
+                            .setTicket(TICKET))
+                    .build();
+        });
+        serve(LogonServiceGrpc.getPrepareLogonMethod(), request -> {
+            logons.add(request);
+            return PrepareLogonResponse.newBuilder()
+                    .setAccount("alice")
+                    .setCertificateSha256(ByteString.copyFrom(certificate.get()))
+                    .setOneTimePassword(oneTimePassword.get())
+                    .build();
+        });
+    }
+
+    private <Q, R> void serve(MethodDescriptor<Q, R> method, Function<Q, R> answer) {
+        services.computeIfAbsent(method.getServiceName(), ServerServiceDefinition::builder)
+                .addMethod(method, ServerCalls.asyncUnaryCall((request, observer) -> {
+                    try {
+                        if (isDown.get()) {
+                            throw Status.UNAVAILABLE.asRuntimeException();
+                        }
+                        observer.onNext(answer.apply(request));
+                        observer.onCompleted();
+                    } catch (StatusRuntimeException e) {
+                        observer.onError(e);
+                    }
+                }));
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.getPort();
+    }
+
+    @Override
+    public void close() {
+        server.shutdownNow();
+    }
+}

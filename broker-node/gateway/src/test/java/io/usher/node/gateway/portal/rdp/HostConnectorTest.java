@@ -1,0 +1,55 @@
+package io.usher.node.gateway.portal.rdp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.hash.HashCode;
+import io.usher.node.config.Address;
+import io.usher.node.wire.OwnHostsFile;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class HostConnectorTest {
+
+    @Test
+    void reachesAHostAtTheSecondAddressThatTheSystemGives(@TempDir Path folder) throws Exception {
+        OwnHostsFile.run(Story.class, folder);
+    }
+
+    static final class Story {
+
+        private Story() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Vertx vertx = Vertx.vertx();
+            try (ServerSocket host = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.3"))) {
+                host.setSoTimeout(60_000);
+                HostConnector connector = new HostConnector(vertx);
+                OwnHostsFile.write("127.0.0.2 h1.test", "127.0.0.3 h1.test");
+
+                var unused = connector.connect(new Destination(
+                        List.of(new Address("unknown.test", 3389), new Address("h1.test", host.getLocalPort())),
+                        "ticket",
+                        HashCode.fromInt(0),
+                        new LogonData("vera", "", "", 0),
+                        Set.of()));
+
+                try (Socket connection = host.accept()) {
+                    assertThat(connection.getInputStream().read())
+                            .as("version of TPKT")
+                            .isEqualTo(3);
+                }
+            } finally {
+                vertx.close().await();
+            }
+        }
+    }
+}

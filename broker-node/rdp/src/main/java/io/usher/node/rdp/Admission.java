@@ -1,0 +1,21 @@
+package io.usher.node.rdp;
+
+/** The decision whether a client may enter a host. */
+public sealed interface Admission {
+
+    /**
+     * The client may enter.
+     *
+     * @param session session that it enters, for the log
+     * @param listener is notified of the state of the connection
+     */
+    record Admitted(String session, ConnectionListener listener) implements Admission {}
+
+    /**
+     * The client may not enter.
+     *
+     * @param reason stable name of the reason, for the log and the counters, one of a small fixed set; never holds the
+     *     token
+     */
+    record Refused(String reason) implements Admission {}
+}

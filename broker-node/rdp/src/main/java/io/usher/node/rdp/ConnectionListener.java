@@ -1,0 +1,42 @@
+package io.usher.node.rdp;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Follows the connection of a client that was routed to a session. Its methods must not block. */
+@FunctionalInterface
+public interface ConnectionListener {
+
+    /**
+     * Whether to skip the connection attempt when the client's turn has come, because the session host is known not to
+     * answer.
+     */
+    default CompletionStage<Boolean> isInVain() {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /** Completes when the gateway has to close the connection, as when an administrator disconnects the user. */
+    default CompletionStage<Void> end() {
+        return new CompletableFuture<>();
+    }
+
+    /** The session host has accepted the connection that relays the client, which has these ends. */
+    default void reached(InetSocketAddress local, InetSocketAddress sessionHost) {}
+
+    /** A session host on the route has answered. */
+    default void answered() {}
+
+    /**
+     * No session host on the route accepted the connection or answered, although the client waited for long. Called
+     * once at most.
+     */
+    default void foundNobody() {}
+
+    /**
+     * The client's connection has ended. Called once, after all other methods.
+     *
+     * @param wasAnswered whether the session host had answered; if not, no session will come of the connection
+     */
+    void left(boolean wasAnswered);
+}

@@ -1,0 +1,226 @@
+package io.usher.node.rdp;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.util.concurrent.Future;
+import io.usher.node.wire.Sockets;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client's connection, from its first packet to the splice: asks the router, waits for its turn, connects to the
+ * session host, forwards the first packet and splices. Runs entirely on the event loop of the client's connection.
+ */
+// Netty reports failed calls through the pipeline and the end of the channel, which are watched.
+@SuppressWarnings("FutureReturnValueIgnored")
+final class ProxiedConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(ProxiedConnection.class);
+
+    private final Channel client;
+    private final RdpListener.Shared shared;
+    private Optional<InetAddress> counted = Optional.empty();
+    private boolean waiting = true;
+    private boolean starting;
+    private boolean wasAnswered;
+    private OptionalLong connectingSince = OptionalLong.empty();
+
+    ProxiedConnection(Channel client, RdpListener.Shared shared) {
+        this.client = client;
+        this.shared = shared;
+        shared.counters().waitingGauge().incrementAndGet();
+        client.closeFuture().addListener(closed -> {
+            stopWaiting();
+            stopStarting();
+        });
+    }
+
+    /** Counts the client among the waiting ones of its address, and refuses it if there are too many. */
+    boolean isAmongFew() {
+        InetAddress address = ClientOrigin.of(client).getAddress();
+        if (!shared.waiting().enter(address)) {
+            return false;
+        }
+        counted = Optional.of(address);
+        return true;
+    }
+
+    void arrived(FirstPacket packet) {
+        if (!packet.offersTls() && !shared.accepted().withoutTls()) {
+            shared.refusals().close(client, new Direction.Away("no_tls", "the client offers no TLS"));
+            return;
+        }
+        var answer = shared.router()
+                .direct(packet.routing(), ClientOrigin.of(client))
+                .toCompletableFuture();
+        answer.thenAccept(this::tellWhenLeft);
+        var decision = answer.copy() // The time limit applies to this copy; the router's future stays as it is.
+                .orTimeout(shared.limits().decision().toMillis(), TimeUnit.MILLISECONDS);
+        decision.whenComplete(
+                (direction, failure) -> client.eventLoop().execute(() -> answered(packet, direction, failure)));
+    }
+
+    /** Also for a client that was refused because the answer came too late, since the router counts it as admitted. */
+    private void tellWhenLeft(Direction direction) {
+        if (direction instanceof Direction.To admitted) {
+            admitted.listener().end().thenRun(client::close);
+            client.closeFuture().addListener(closed -> {
+                if (hasGivenUp()) {
+                    foundNobody(admitted);
+                }
+                admitted.listener().left(wasAnswered);
+            });
+        }
+    }
+
+    /**
+     * Whether the client left after so long a wait that the session host counts as not answering. Clients do not wait
+     * for the listener's full time limit.
+     */
+    private boolean hasGivenUp() {
+        return connectingSince.isPresent()
+                && System.nanoTime() - connectingSince.getAsLong()
+                        > shared.limits().connect().dividedBy(3).toNanos();
+    }
+
+    private void foundNobody(Direction.To admitted) {
+        if (connectingSince.isPresent()) {
+            connectingSince = OptionalLong.empty();
+            admitted.listener().foundNobody();
+        }
+    }
+
+    private void answered(FirstPacket packet, @Nullable Direction direction, @Nullable Throwable failure) {
+        if (direction instanceof Direction.To admitted) {
+            shared.counters().admitted();
+            LOG.info(
+                    "admitted client={} session={} to={}", ClientOrigin.of(client), admitted.session(), admitted.way());
+            shared.throttle().enter(() -> client.eventLoop().execute(() -> connect(packet, admitted)));
+        } else if (direction instanceof Direction.Away away) {
+            shared.refusals().close(client, away);
+        } else {
+            LOG.warn("the decision about client={} failed", ClientOrigin.of(client), failure);
+            shared.refusals().close(client, "no_decision");
+        }
+    }
+
+    private void connect(FirstPacket packet, Direction.To admitted) {
+        starting = true;
+        if (!client.isOpen()) {
+            stopStarting();
+            return;
+        }
+        connectingSince = OptionalLong.of(System.nanoTime());
+        admitted.listener()
+                .isInVain()
+                .thenAcceptAsync(
+                        isInVain -> {
+                            if (!client.isOpen()) {
+                                return;
+                            }
+                            if (isInVain) {
+                                turnAway(admitted, "session_host_down");
+                            } else {
+                                reach(packet, admitted);
+                            }
+                        },
+                        client.eventLoop());
+    }
+
+    private void reach(FirstPacket packet, Direction.To admitted) {
+        Future<?> limit = client.eventLoop()
+                .schedule(
+                        () -> turnAway(admitted, "session_host_late"),
+                        shared.limits().connect().toNanos(),
+                        TimeUnit.NANOSECONDS);
+        client.closeFuture().addListener(closed -> limit.cancel(false));
+        Bootstrap bootstrap = new Bootstrap()
+                .group(client.eventLoop())
+                .channel(Sockets.connecting())
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.AUTO_READ, false)
+                .handler(new FirstAnswer(
+                        client,
+                        packet.offersTls(),
+                        () -> {
+                            wasAnswered = true;
+                            connectingSince = OptionalLong.empty();
+                            admitted.listener().answered();
+                            limit.cancel(false);
+                            stopStarting();
+                        },
+                        () -> turnAway(admitted, "session_host_down")));
+        Sockets.endWhenSilent(bootstrap::option);
+        int addresses = admitted.way().addresses().size();
+        if (addresses > 1) {
+            // An address that neither accepts the connection nor refuses it leaves the others their share of the time.
+            long share = shared.limits().connect().toMillis() / addresses;
+            bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(share));
+        }
+        connect(packet, admitted, bootstrap);
+    }
+
+    /** Tries the first address of a route, and then the remaining ones. */
+    private void connect(FirstPacket packet, Direction.To admitted, Bootstrap bootstrap) {
+        Direction.Way way = admitted.way();
+        InetSocketAddress address = way.addresses().get(0);
+        List<InetSocketAddress> others =
+                way.addresses().subList(1, way.addresses().size());
+        ChannelFuture connecting = bootstrap.connect(address);
+        client.closeFuture().addListener(closed -> connecting.channel().close());
+        connecting.addListener(connected -> {
+            if (connected.isSuccess()) {
+                Channel host = connecting.channel();
+                admitted.listener()
+                        .reached((InetSocketAddress) host.localAddress(), (InetSocketAddress) host.remoteAddress());
+                splice(packet.routed(way.ticket()), host);
+            } else if (client.isOpen()) {
+                LOG.warn(
+                        "session host {} refused the connection: {}", address, Sockets.errorMessage(connected.cause()));
+                if (others.isEmpty()) {
+                    turnAway(admitted, "session_host_down");
+                } else {
+                    connect(packet, admitted.by(new Direction.Way(others, way.ticket())), bootstrap);
+                }
+            }
+        });
+    }
+
+    private void turnAway(Direction.To admitted, String reason) {
+        foundNobody(admitted);
+        shared.refusals().close(client, reason);
+    }
+
+    private void splice(ByteBuf packet, Channel host) {
+        stopWaiting();
+        host.pipeline().addLast(new SpliceHandler(client));
+        client.pipeline().addLast(new SpliceHandler(host));
+        host.writeAndFlush(packet);
+        host.config().setAutoRead(true);
+        client.config().setAutoRead(true);
+    }
+
+    void stopWaiting() {
+        if (waiting) {
+            waiting = false;
+            shared.counters().waitingGauge().decrementAndGet();
+            counted.ifPresent(shared.waiting()::left);
+        }
+    }
+
+    private void stopStarting() {
+        if (starting) {
+            starting = false;
+            shared.throttle().started();
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.usher.node.api;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.call.ImmediateObserver;
+import io.usher.node.api.error.StatusMapping;
+import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.proto.v1.ChangeSettingsRequest.Change;
+import io.usher.proto.v1.GrantRoleRequest;
+import io.usher.proto.v1.RevokeRoleRequest;
+import io.usher.proto.v1.UpdateHostRequest;
+import io.usher.proto.v1.UpdateHostResponse;
+import io.usher.proto.v1.UpdateSiteRequest;
+import io.usher.proto.v1.UpdateSiteResponse;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Dispatches each change of a batch request to its service, so that the same rules apply as to a single call. */
+final class SettingsDispatcher {
+
+    private final Calls calls;
+
+    /** @param calls made on a draft of the changes */
+    SettingsDispatcher(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** Makes a change; returns why it is refused, if it is. */
+    Optional<StatusRuntimeException> make(Change given) {
+        Change change = alone(given);
+        return switch (change.getRequestCase()) {
+            case CREATE_POOL, UPDATE_POOL, DELETE_POOL -> pool(change);
+            case CREATE_RESOURCE, UPDATE_RESOURCE, DELETE_RESOURCE -> resource(change);
+            case CREATE_FOLDER, UPDATE_FOLDER, DELETE_FOLDER -> folder(change);
+            case CREATE_SCHEDULE, UPDATE_SCHEDULE, DELETE_SCHEDULE -> schedule(change);
+            case SET_NOTIFICATION_RULE ->
+                answer(change.getSetNotificationRule(), new NotificationGrpc(calls)::setNotificationRule);
+            case DELETE_NOTIFICATION_RULE ->
+                answer(change.getDeleteNotificationRule(), new NotificationGrpc(calls)::deleteNotificationRule);
+            case GRANT_ROLE -> answer(change.getGrantRole(), new RoleGrpc(calls)::grantRole);
+            case REVOKE_ROLE -> answer(change.getRevokeRole(), new RoleGrpc(calls)::revokeRole);
+            case UPDATE_SITE ->
+                answer(
+                        change.getUpdateSite(),
+                        (UpdateSiteRequest request, StreamObserver<UpdateSiteResponse> observer) ->
+                                SiteGrpc.update(calls, request, observer));
+            case UPDATE_HOST ->
+                answer(
+                        change.getUpdateHost(),
+                        (UpdateHostRequest request, StreamObserver<UpdateHostResponse> observer) ->
+                                HostGrpc.update(calls, request, observer));
+            case REQUEST_NOT_SET ->
+                Optional.of(StatusMapping.toStatus(
+                        InvalidFieldsException.of("request", "must be one that this broker knows, found none")));
+        };
+    }
+
+    private Optional<StatusRuntimeException> pool(Change change) {
+        PoolGrpc pools = new PoolGrpc(calls);
+        return change.hasCreatePool()
+                ? answer(change.getCreatePool(), pools::createPool)
+                : change.hasUpdatePool()
+                        ? answer(change.getUpdatePool(), pools::updatePool)
+                        : answer(change.getDeletePool(), pools::deletePool);
+    }
+
+    private Optional<StatusRuntimeException> resource(Change change) {
+        ResourceGrpc resources = new ResourceGrpc(calls);
+        return change.hasCreateResource()
+                ? answer(change.getCreateResource(), resources::createResource)
+                : change.hasUpdateResource()
+                        ? answer(change.getUpdateResource(), resources::updateResource)
+                        : answer(change.getDeleteResource(), resources::deleteResource);
+    }
+
+    private Optional<StatusRuntimeException> folder(Change change) {
+        FolderGrpc folders = new FolderGrpc(calls);
+        return change.hasCreateFolder()
+                ? answer(change.getCreateFolder(), folders::createFolder)
+                : change.hasUpdateFolder()
+                        ? answer(change.getUpdateFolder(), folders::updateFolder)
+                        : answer(change.getDeleteFolder(), folders::deleteFolder);
+    }
+
+    private Optional<StatusRuntimeException> schedule(Change change) {
+        ScheduleGrpc schedules = new ScheduleGrpc(calls);
+        return change.hasCreateSchedule()
+                ? answer(change.getCreateSchedule(), schedules::createSchedule)
+                : change.hasUpdateSchedule()
+                        ? answer(change.getUpdateSchedule(), schedules::updateSchedule)
+                        : answer(change.getDeleteSchedule(), schedules::deleteSchedule);
+    }
+
+    private static <Q, R> Optional<StatusRuntimeException> answer(Q request, BiConsumer<Q, StreamObserver<R>> service) {
+        ImmediateObserver<R> observer = new ImmediateObserver<>();
+        service.accept(request, observer);
+        return observer.failure();
+    }
+
+    /** The change without an id of its own, and not as a dry run: all of them have these in common. */
+    private static Change alone(Change change) {
+        Optional<Message> request = request(change);
+        if (request.isEmpty()) {
+            return change;
+        }
+        Message.Builder alone = request.get().toBuilder();
+        alone.clearField(alone.getDescriptorForType().findFieldByName("request_id"));
+        alone.clearField(alone.getDescriptorForType().findFieldByName("validate_only"));
+        return change.toBuilder()
+                .setField(
+                        Change.getDescriptor()
+                                .findFieldByNumber(change.getRequestCase().getNumber()),
+                        alone.build())
+                .build();
+    }
+
+    private static Optional<Message> request(Change change) {
+        return change.getAllFields().values().stream().map(Message.class::cast).findFirst();
+    }
+
+    /** Returns the full name of the call that makes the change alone; empty for one without a request. */
+    static Optional<String> method(Change change) {
+        return request(change).map(request -> {
+            String name = request.getDescriptorForType().getName().replaceFirst("Request$", "");
+            return request.getDescriptorForType().getFile().getServices().stream()
+                    .filter(service -> service.findMethodByName(name) != null)
+                    .map(service -> service.getFullName() + "/" + name)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("no service has a call " + name));
+        });
+    }
+
+    /** Returns what the change is about, as text that differs from that of every other object. */
+    static String object(Change change) {
+        return request(change).map(SettingsDispatcher::object).orElse("nothing");
+    }
+
+    private static String object(Message request) {
+        if (request instanceof GrantRoleRequest grant) {
+            return "roles/" + grant.getRole() + " " + grant.getIdentity();
+        }
+        if (request instanceof RevokeRoleRequest revoke) {
+            return "roles/" + revoke.getRole() + " " + revoke.getIdentity();
+        }
+        for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
+            if (field.getName().equals("name")) {
+                return (String) request.getField(field);
+            }
+            if (field.getName().endsWith("_id") && !field.getName().equals("request_id")) {
+                return field.getName().replaceFirst("_id$", "s/") + request.getField(field);
+            }
+            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                return object((Message) request.getField(field));
+            }
+        }
+        throw new IllegalStateException(request.getDescriptorForType().getName() + " names no object");
+    }
+}

@@ -1,0 +1,187 @@
+package io.usher.node.api.application;
+
+import com.google.protobuf.ByteString;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.replication.Deadline;
+import io.usher.node.wire.ApplicationLists;
+import io.usher.proto.v1.ApplicationAnswer.Entry;
+import io.usher.proto.v1.ApplicationQuestion;
+import io.usher.proto.v1.InstalledApplication;
+import io.usher.proto.v1.ListInstalledApplicationsResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists the applications of a pool. Hosts of a pool are mostly alike, so each is asked only for a digest, and each
+ * distinct list is read from one of them. A list has to match its digest: no host can forge another's list.
+ */
+record PoolCatalog(HostSurvey survey) {
+    private static final int MAX_DISTINCT_LISTS = 64;
+    private static final int MAX_APPLICATIONS = 1_000;
+    /** Hosts that are asked for one list, one after the other. */
+    private static final int MAX_ATTEMPTS = 2;
+
+    private static final ApplicationQuestion DIGEST = ApplicationQuestion.newBuilder()
+            .setDigest(ApplicationQuestion.Digest.getDefaultInstance())
+            .build();
+
+    /** Hosts with the same applications, in order of id, and the one that sent the list. */
+    private record Group(List<HostId> hosts, HostId source, Map<String, Entry> entries) {}
+
+    CompletionStage<ListInstalledApplicationsResponse.Builder> list(List<Host> hosts, Deadline deadline) {
+        return survey.askAll(hosts, DIGEST, share(deadline, 2)).thenCompose(digests -> {
+            List<CompletableFuture<Optional<Group>>> groups = byDigest(digests).entrySet().stream()
+                    .sorted(Comparator.comparing((Map.Entry<ByteString, List<HostId>> same) ->
+                                    -same.getValue().size())
+                            .thenComparing(same -> same.getValue().get(0).value()))
+                    .limit(MAX_DISTINCT_LISTS)
+                    .map(same ->
+                            read(same.getKey(), same.getValue(), 0, deadline).toCompletableFuture())
+                    .toList();
+            return CompletableFuture.allOf(groups.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(all -> merge(
+                            digests,
+                            groups.stream()
+                                    .flatMap(group -> group.join().stream())
+                                    .toList()));
+        });
+    }
+
+    private static Deadline share(Deadline deadline, int parts) {
+        return Deadline.after(deadline.remaining().dividedBy(parts));
+    }
+
+    private static Map<ByteString, List<HostId>> byDigest(HostSurvey.Result digests) {
+        Map<ByteString, List<HostId>> hosts = new HashMap<>();
+        digests.answers().entrySet().stream()
+                .sorted(Comparator.comparing(answer -> answer.getKey().value()))
+                .forEach(answer -> hosts.computeIfAbsent(answer.getValue().getDigest(), digest -> new ArrayList<>())
+                        .add(answer.getKey()));
+        return hosts;
+    }
+
+    private CompletionStage<Optional<Group>> read(
+            ByteString digest, List<HostId> hosts, int attempt, Deadline deadline) {
+        int attemptsLeft = Math.min(hosts.size(), MAX_ATTEMPTS) - attempt;
+        if (attemptsLeft == 0) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        HostId source = hosts.get(attempt);
+        return pages(source, List.of(), share(deadline, attemptsLeft)).thenCompose(entries -> {
+            if (entries.stream().allMatch(ApplicationLists::isValid)
+                    && ApplicationLists.digest(entries).equals(digest)) {
+                Map<String, Entry> byId = entries.stream()
+                        .collect(Collectors.toMap(Entry::getId, entry -> entry, (first, second) -> first));
+                return CompletableFuture.completedFuture(Optional.of(new Group(hosts, source, byId)));
+            }
+            return read(digest, hosts, attempt + 1, deadline);
+        });
+    }
+
+    /** Returns as much as the host sends within the limits. The digest shows whether that is all. */
+    private CompletionStage<List<Entry>> pages(HostId host, List<Entry> before, Deadline deadline) {
+        ApplicationQuestion question =
+                ApplicationQuestion.newBuilder().setListFrom(before.size()).build();
+        return survey.ask(host, question, deadline).thenCompose(page -> {
+            List<Entry> entries = Stream.concat(
+                            before.stream(), page.stream().flatMap(found -> found.getEntriesList().stream()))
+                    .limit(ApplicationLists.MAX_ENTRIES)
+                    .toList();
+            return entries.size() > before.size() && page.orElseThrow().getMore()
+                    ? pages(host, entries, deadline)
+                    : CompletableFuture.completedFuture(entries);
+        });
+    }
+
+    private static ListInstalledApplicationsResponse.Builder merge(HostSurvey.Result digests, List<Group> groups) {
+        Set<HostId> answered =
+                groups.stream().flatMap(group -> group.hosts().stream()).collect(Collectors.toSet());
+        List<HostId> unread = digests.answers().keySet().stream()
+                .filter(host -> !answered.contains(host))
+                .toList();
+        Set<String> ids = groups.stream()
+                .flatMap(group -> group.entries().keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        return ListInstalledApplicationsResponse.newBuilder()
+                .addAllApplications(ids.stream()
+                        .map(id -> application(id, groups))
+                        .sorted(Comparator.comparingInt(
+                                found -> found.getMissingHosts().getCount()))
+                        .limit(MAX_APPLICATIONS)
+                        .sorted(Comparator.comparing(InstalledApplication::getId))
+                        .toList())
+                .setAnsweredHostCount(answered.size())
+                .setUnansweredHosts(HostSamples.of(Stream.concat(digests.unanswered().stream(), unread.stream())
+                        .toList()))
+                .setUnsupportedHosts(HostSamples.of(digests.unsupported()))
+                .addAllWarnings(warnings(digests, unread, ids.size()));
+    }
+
+    private static List<String> warnings(HostSurvey.Result digests, List<HostId> unread, int applications) {
+        List<String> warnings = new ArrayList<>();
+        if (!digests.unanswered().isEmpty()) {
+            warnings.add("No answer from " + HostSamples.describe(digests.unanswered()) + ".");
+        }
+        if (!unread.isEmpty()) {
+            warnings.add("The applications of " + HostSamples.describe(unread)
+                    + " were not read: the list was late or invalid, or the pool has more than " + MAX_DISTINCT_LISTS
+                    + " different lists.");
+        }
+        if (!digests.unsupported().isEmpty()) {
+            warnings.add("No list from " + HostSamples.describe(digests.unsupported())
+                    + ": listing applications needs a current agent on the session host itself.");
+        }
+        if (applications > MAX_APPLICATIONS) {
+            warnings.add(
+                    "Only the " + MAX_APPLICATIONS + " most common of " + applications + " applications are listed.");
+        }
+        return warnings;
+    }
+
+    private static InstalledApplication application(String id, List<Group> groups) {
+        Map<List<String>, Integer> votes = new LinkedHashMap<>();
+        List<HostId> missing = new ArrayList<>();
+        int missingCount = 0;
+        for (Group group : groups) {
+            Entry entry = group.entries().get(id);
+            if (entry == null) {
+                missing.addAll(group.hosts().subList(0, Math.min(group.hosts().size(), HostSamples.MAX_NAMES)));
+                missingCount += group.hosts().size();
+            } else {
+                votes.merge(
+                        List.of(entry.getDisplayName(), entry.getCommandLine()),
+                        group.hosts().size(),
+                        Integer::sum);
+            }
+        }
+        List<String> common =
+                Collections.max(votes.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return InstalledApplication.newBuilder()
+                .setId(id)
+                .setDisplayName(common.get(0))
+                .setCommandLine(common.get(1))
+                .setIconHost(groups.stream()
+                        .filter(group -> group.entries()
+                                .getOrDefault(id, Entry.getDefaultInstance())
+                                .getHasIcon())
+                        .map(group -> Names.of(group.source()))
+                        .findFirst()
+                        .orElse(""))
+                .setMissingHosts(HostSamples.of(missing).toBuilder().setCount(missingCount))
+                .build();
+    }
+}

@@ -1,0 +1,29 @@
+package io.usher.node.api.call;
+
+import java.time.Duration;
+
+/**
+ * Time limits of calls.
+ *
+ * @param defaultDeadline of a call whose client set none, 100 ms to the longest
+ * @param longestDeadline of any call but a stream, at most 10 min; longer ones are shortened
+ * @param progressInterval how often an idle watch reports its progress, 100 ms to 1 h
+ */
+public record ApiSettings(Duration defaultDeadline, Duration longestDeadline, Duration progressInterval) {
+
+    /** The default deadline is just long enough for an election. */
+    public static final ApiSettings DEFAULTS =
+            new ApiSettings(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofSeconds(10));
+
+    public ApiSettings {
+        require("default deadline", defaultDeadline, Duration.ofMillis(100), longestDeadline);
+        require("longest deadline", longestDeadline, Duration.ofMillis(100), Duration.ofMinutes(10));
+        require("progress interval", progressInterval, Duration.ofMillis(100), Duration.ofHours(1));
+    }
+
+    private static void require(String what, Duration value, Duration min, Duration max) {
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+            throw new IllegalArgumentException(what + " must be " + min + " to " + max + ", found " + value);
+        }
+    }
+}

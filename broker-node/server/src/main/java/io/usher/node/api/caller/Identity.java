@@ -1,0 +1,39 @@
+package io.usher.node.api.caller;
+
+import java.util.List;
+
+/**
+ * The verified identity of a caller.
+ *
+ * @param names all names, each with its kind as prefix; the first one is used in messages and the audit log
+ * @param user the user that a client asks for; empty for none
+ * @param hosts the hosts that an agent may speak for
+ * @param groups the user's groups, as the issuer reports them
+ */
+public record Identity(List<String> names, String user, List<String> hosts, List<String> groups) {
+
+    /** No identity. */
+    public static final Identity NONE = new Identity(List.of(), "", List.of(), List.of());
+
+    /** The local user of a broker that is reached over loopback without TLS. */
+    public static final Identity LOCAL = new Identity(List.of("local:administrator"), "", List.of(), List.of());
+
+    /** Root, or the broker's own user, at the {@code api.socket} of the broker: the kernel lets nobody else in. */
+    public static final Identity ROOT = new Identity(List.of("local:root"), "", List.of(), List.of());
+
+    public Identity {
+        names = List.copyOf(names);
+        hosts = List.copyOf(hosts);
+        groups = List.copyOf(groups);
+    }
+
+    /** Whether it is an administrator because of where it calls from, with no certificate and no entry in a table. */
+    public boolean isOfThisMachine() {
+        return equals(LOCAL) || equals(ROOT);
+    }
+
+    /** Returns the name for messages and the audit log. */
+    public String name() {
+        return names.isEmpty() ? "nobody" : names.get(0);
+    }
+}

@@ -1,0 +1,142 @@
+package io.usher.node.api.enrollment;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.StreamObserver;
+import io.usher.core.command.Answer.JoinTokenAnswer;
+import io.usher.core.command.CreateJoinToken;
+import io.usher.core.command.Refusal.Detail;
+import io.usher.core.model.security.JoinToken;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.call.Listing;
+import io.usher.node.api.call.Page;
+import io.usher.node.api.error.ApiException;
+import io.usher.node.pki.SiteAuthority;
+import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReadResult;
+import io.usher.proto.v1.CreateJoinTokenRequest;
+import io.usher.proto.v1.CreateJoinTokenResponse;
+import io.usher.proto.v1.EnrollRequest;
+import io.usher.proto.v1.EnrollResponse;
+import io.usher.proto.v1.EnrollmentServiceGrpc;
+import io.usher.proto.v1.ErrorReason;
+import io.usher.proto.v1.ListJoinTokensRequest;
+import io.usher.proto.v1.ListJoinTokensResponse;
+import io.usher.proto.v1.RenewCertificateRequest;
+import io.usher.proto.v1.RenewCertificateResponse;
+import io.usher.proto.v1.RevokeCertificatesRequest;
+import io.usher.proto.v1.RevokeCertificatesResponse;
+import io.usher.proto.v1.RevokeJoinTokenRequest;
+import io.usher.proto.v1.RevokeJoinTokenResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Serves the gRPC service for join tokens and for certificates of the site's own CA. */
+public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServiceImplBase {
+
+    private final Calls calls;
+    private final Optional<TlsDirectory> directory;
+    private final OwnSite site;
+    private final Enrollments enrollments;
+    private final Renewals renewals;
+    private final CertificateRevocation revocations;
+
+    /** @param directory empty for a broker whose certificates come from elsewhere: it refuses these calls */
+    public EnrollmentGrpc(Calls calls, Optional<TlsDirectory> directory, OwnSite site, Clock clock) {
+        this.calls = calls;
+        this.directory = directory;
+        this.site = site;
+        this.enrollments = new Enrollments(site, clock);
+        this.revocations = new CertificateRevocation(calls.clocks());
+        this.renewals = new Renewals(clock);
+    }
+
+    private SiteAuthority authority() {
+        Detail broker = new Detail("broker", site.broker().value());
+        TlsDirectory known =
+                directory.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_ENROLLMENT_NOT_SERVED, broker));
+        try {
+            // Read for each call: the keys may arrive while the broker runs, and enrollments are rare.
+            return SiteAuthority.in(known)
+                    .orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_AUTHORITY_MISSING, broker));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the site's CA cannot be read", e);
+        }
+    }
+
+    @Override
+    public void createJoinToken(CreateJoinTokenRequest request, StreamObserver<CreateJoinTokenResponse> observer) {
+        calls.answer(request, observer, call -> {
+            SiteAuthority authority = authority();
+            CreateJoinToken command = JoinTokenMapping.toCommand(request);
+            return call.submit(command, request.getRequestId())
+                    .thenCompose(committed -> call.read(Freshness.STALE, enrollments::apiAddresses)
+                            .thenApply(addresses -> CreateJoinTokenResponse.newBuilder()
+                                    .setHeader(call.header(committed))
+                                    .setJoinToken(
+                                            JoinTokenMapping.toProto(((JoinTokenAnswer) committed.reply()).token()))
+                                    .addAllApiAddresses(addresses.value())
+                                    .setAuthoritySha256(ByteString.copyFrom(authority.fingerprint()))
+                                    .setSite(site.id().value())
+                                    .build()));
+        });
+    }
+
+    @Override
+    public void listJoinTokens(ListJoinTokensRequest request, StreamObserver<ListJoinTokensResponse> observer) {
+        calls.answer(observer, call -> {
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), "ListJoinTokens");
+            CompletionStage<ReadResult<Listing<JoinToken>>> listed = call.read(
+                    request.getConsistency(),
+                    view -> Listing.of(page, view.security().joinTokens(), EnrollmentGrpc::key, token -> true));
+            return listed.thenApply(found -> ListJoinTokensResponse.newBuilder()
+                    .setHeader(call.header(found))
+                    .addAllJoinTokens(
+                            found.value().map(JoinTokenMapping::toProto).objects())
+                    .setNextPageToken(found.value().nextToken(page))
+                    .build());
+        });
+    }
+
+    /** Sorts as the table does. */
+    private static String key(JoinToken token) {
+        return String.format("%019d-%010d", token.id().index(), token.id().ordinal());
+    }
+
+    @Override
+    public void revokeJoinToken(RevokeJoinTokenRequest request, StreamObserver<RevokeJoinTokenResponse> observer) {
+        calls.answer(
+                request,
+                observer,
+                call -> call.submit(JoinTokenMapping.toCommand(request), request.getRequestId())
+                        .thenApply(committed -> RevokeJoinTokenResponse.newBuilder()
+                                .setHeader(call.header(committed))
+                                .build()));
+    }
+
+    @Override
+    public void revokeCertificates(
+            RevokeCertificatesRequest request, StreamObserver<RevokeCertificatesResponse> observer) {
+        calls.answer(request, observer, call -> {
+            authority();
+            return revocations
+                    .revoke(call, JoinTokenMapping.toCommand(request), request.getRequestId())
+                    .thenApply(committed -> RevokeCertificatesResponse.newBuilder()
+                            .setHeader(call.header(committed))
+                            .build());
+        });
+    }
+
+    @Override
+    public void enroll(EnrollRequest request, StreamObserver<EnrollResponse> observer) {
+        calls.answer(observer, call -> enrollments.enroll(call, request, authority()));
+    }
+
+    @Override
+    public void renewCertificate(RenewCertificateRequest request, StreamObserver<RenewCertificateResponse> observer) {
+        calls.answer(observer, call -> renewals.renew(call, request, authority(), directory.orElseThrow()));
+    }
+}

@@ -1,0 +1,25 @@
+package io.usher.node.api.enrollment;
+
+import io.usher.core.model.LogPosition;
+import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.mapping.Names;
+import io.usher.proto.v1.EnrollRequest;
+
+/**
+ * The join token of an enrollment request: all that is read from a caller who has not proved anything yet.
+ *
+ * @param secretSha256 SHA-256 of the secret, in hexadecimal
+ */
+record PresentedToken(LogPosition id, String secretSha256) {
+
+    private static final int MAX_SECRET_BYTES = 64;
+
+    static PresentedToken of(EnrollRequest request) {
+        FieldChecks checks = new FieldChecks();
+        if (request.getSecret().size() > MAX_SECRET_BYTES) {
+            checks.violate("secret", "must have at most " + MAX_SECRET_BYTES + " bytes");
+        }
+        LogPosition id = checks.required("join_token", () -> Names.joinToken(request.getJoinToken()));
+        return new PresentedToken(id, JoinTokenMapping.hex(JoinTokenMapping.sha256(request.getSecret())));
+    }
+}

@@ -1,0 +1,55 @@
+package io.usher.node.api.error;
+
+import io.grpc.Status.Code;
+import io.usher.node.api.error.ErrorTable.Row;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Entries of the error table about what portals ask of hosts. */
+final class LogonErrors {
+
+    private LogonErrors() {}
+
+    /** Returns the entries by reason, without the prefix. */
+    static Map<String, Row> rows() {
+        return Map.of(
+                "BROWSER_REQUIRED",
+                new Row(
+                        Code.FAILED_PRECONDITION,
+                        "resource {resource} blocks clipboard or file transfers; open it in a browser, at the portal",
+                        Optional.empty()),
+                "AGENT_UNAVAILABLE",
+                new Row(
+                        Code.UNAVAILABLE,
+                        "{asked} cannot answer at present: {detail}; try again",
+                        Optional.of(Duration.ofMillis(250))),
+                "NO_HOST_CHECKS_PASSWORDS",
+                new Row(
+                        Code.FAILED_PRECONDITION,
+                        "no host of this site checks passwords; that needs a host that is up, with a current agent that"
+                                + " runs as root, has logon.check-passwords on, and finds its logon.pam-service",
+                        Optional.empty()),
+                "HOST_PREPARES_NO_LOGONS",
+                new Row(
+                        Code.FAILED_PRECONDITION,
+                        "host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client",
+                        Optional.empty()),
+                "ACCOUNT_LOCKED",
+                new Row(
+                        Code.FAILED_PRECONDITION,
+                        "the account on host {host} is locked or has expired; ask an administrator to unlock it",
+                        Optional.empty()),
+                "SIGN_IN_REQUIRED",
+                new Row(
+                        Code.PERMISSION_DENIED,
+                        "a logon needs a sign-in of the session's user: {detail}; open the session at a portal",
+                        Optional.empty()),
+                "PASSWORD_CHECK_TOO_SLOW",
+                new Row(
+                        Code.DEADLINE_EXCEEDED,
+                        "a host has not checked the password in time, and the attempt may have counted; try again"
+                                + " later, and check the directory service of the hosts",
+                        Optional.empty()));
+    }
+}

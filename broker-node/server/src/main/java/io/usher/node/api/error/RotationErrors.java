@@ -1,0 +1,36 @@
+package io.usher.node.api.error;
+
+import io.grpc.Status.Code;
+import io.usher.node.api.error.ErrorTable.Row;
+import java.util.Map;
+import java.util.Optional;
+
+/** Entries of the error table about the rotation of the site's CAs. */
+final class RotationErrors {
+
+    private RotationErrors() {}
+
+    /** Returns the entries by reason, without the prefix. */
+    static Map<String, Row> rows() {
+        return Map.of(
+                "ROTATION_IN_PROGRESS",
+                row("the site's CA is being rotated; 'usher ca status' shows what the rotation waits for, try again"
+                        + " when it is done"),
+                "ROTATION_IN_OTHER_PHASE",
+                row("no rotation of the site's CA is in the phase {expected}; 'usher ca status' shows how far it is"),
+                "ROTATION_LOCKS_OUT",
+                row("a rotation would lock out {holders}, whose keys the site has not recorded; upgrade and start"
+                        + " them, or add --force and have them join again"),
+                "REVOCATION_INCOMPLETE",
+                row("the latest certificates are still valid, because log time is {difference} the broker's clock;"
+                        + " run 'usher site upgrade', then revoke them again"),
+                "AUTHORITY_EXTERNAL",
+                row("broker {broker} has no CA of its own, because it uses external certificates (api-tls, peer-tls)"
+                        + " or none; to change your own CA, add the new one to every CA file, replace the"
+                        + " certificates, then remove the old one"));
+    }
+
+    private static Row row(String message) {
+        return new Row(Code.FAILED_PRECONDITION, message, Optional.empty());
+    }
+}

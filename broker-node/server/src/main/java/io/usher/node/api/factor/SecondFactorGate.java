@@ -1,0 +1,87 @@
+package io.usher.node.api.factor;
+
+import io.usher.core.model.LogTime;
+import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.security.UserName;
+import io.usher.node.api.call.Call;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.caller.AccessTable;
+import io.usher.node.api.caller.Caller;
+import io.usher.node.api.error.ApiException;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.replication.Freshness;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.ErrorReason;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Keeps gateways from getting a desktop for a user who has not shown a second factor. That covers RDP by a bare name,
+ * and portals of earlier releases: neither presents a sign-in.
+ */
+public final class SecondFactorGate {
+
+    private SecondFactorGate() {}
+
+    /** Runs an assignment if the present caller may have it. */
+    public static <T> CompletionStage<T> admit(
+            Calls calls, Call call, AssignSessionRequest request, Supplier<CompletionStage<T>> assignment) {
+        SecondFactorPolicy policy = calls.secondFactorPolicy();
+        if (!policy.required() || !isOfGateway(request) || policy.exempts(request.getClientAddress())) {
+            return assignment.get();
+        }
+        if (request.getSignInToken().isEmpty()) {
+            throw required();
+        }
+        String token = SignInToken.sha256(request.getSignInToken());
+        UserName user = Names.user(request.getUser());
+        LogTime now = calls.logTime();
+        return call.read(
+                        Freshness.LINEARIZABLE,
+                        view -> view.security()
+                                .signIn(token)
+                                .filter(signIn ->
+                                        !signIn.under(view.securitySettings()).isOver(now)
+                                                && view.names().isSame(signIn.user(), user))
+                                .filter(view::hasSecondFactor))
+                .thenCompose(found -> {
+                    if (found.value().isEmpty()) {
+                        throw required();
+                    }
+                    return assignment.get();
+                });
+    }
+
+    /** Tells the creator of a sign-in that it waits for a second factor. Portals of earlier releases stop there. */
+    public static CompletionStage<?> requireNotWaiting(Calls calls, Call call, String tokenSha256) {
+        if (!calls.secondFactorPolicy().required()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return call.read(
+                        Freshness.LINEARIZABLE,
+                        view -> view.security()
+                                .signIn(tokenSha256)
+                                .map(view::hasSecondFactor)
+                                .orElse(true))
+                .thenAccept(isComplete -> {
+                    if (!isComplete.value()) {
+                        throw required();
+                    }
+                });
+    }
+
+    /** A gateway on loopback is an administrator, and is known by what it sends. */
+    private static boolean isOfGateway(AssignSessionRequest request) {
+        Caller caller = Caller.current();
+        return caller.asksForAnybody()
+                && (!caller.hasAny(AccessTable.ADMINISTRATORS)
+                        || !request.getGateway().isEmpty()
+                        || request.getUseKnownGroups());
+    }
+
+    private static ApiException required() {
+        return ApiException.of(ErrorReason.ERROR_REASON_SECOND_FACTOR_REQUIRED);
+    }
+}

@@ -1,0 +1,134 @@
+package io.usher.node.api.mapping;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import com.google.protobuf.util.Timestamps;
+import io.usher.core.forecast.ConditionNow;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.notification.Notification;
+import io.usher.core.model.notification.NotificationCondition;
+import io.usher.core.model.notification.NotificationMeasure;
+import io.usher.proto.v1.Notification.Change;
+import io.usher.proto.v1.NotificationMessage;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Writes the notifications for administrators, as text and as JSON. */
+public final class NotificationMessages {
+
+    /**
+     * A message.
+     *
+     * @param id the same for every delivery of the same notification, and unique otherwise
+     * @param text the whole message in one line, for people
+     * @param json the whole message, for programs
+     */
+    public record Message(String id, String text, String json) {}
+
+    private final SiteId site;
+    private final BrokerId broker;
+
+    /** @param broker the broker that sends the message */
+    public NotificationMessages(SiteId site, BrokerId broker) {
+        this.site = site;
+        this.broker = broker;
+    }
+
+    /**
+     * Returns the message about a problem of the site.
+     *
+     * @param present current state of the condition when the message is sent
+     */
+    public Message of(Notification notification, ConditionNow present) {
+        return message(
+                site + "/" + Names.ofNotification(notification.position()),
+                text(notification, present),
+                NotificationMapping.toProto(notification).toBuilder()
+                        .setFound(present.found())
+                        .build(),
+                present.lostHosts().stream().map(Names::of).toList());
+    }
+
+    /**
+     * Returns the message that this broker knows of no primary, or knows one again.
+     *
+     * @param since when the outage began
+     */
+    public Message ofNoPrimary(Instant since, boolean isOver, Instant now) {
+        String incident = site + "/no-primary/" + broker + "/" + since.toEpochMilli();
+        String text = isOver
+                ? "Resolved: broker " + broker + " of site " + site + " has a primary again"
+                : "broker " + broker + " of site " + site + " has had no primary since "
+                        + since.truncatedTo(ChronoUnit.SECONDS)
+                        + ": it cannot assign sessions; see 'usher cluster status'";
+        return message(
+                isOver ? incident + "/over" : incident,
+                text,
+                io.usher.proto.v1.Notification.newBuilder()
+                        .setRule("no-primary")
+                        .setChange(isOver ? Change.CHANGE_RESOLVED : Change.CHANGE_RAISED)
+                        .setIncident(incident)
+                        .setEventTime(Timestamps.fromMillis(now.toEpochMilli()))
+                        .build(),
+                List.of());
+    }
+
+    private String text(Notification notification, ConditionNow present) {
+        NotificationCondition condition = notification.condition();
+        String where = condition.pool().map(pool -> "pool " + pool + " of ").orElse("") + "site " + site;
+        String unit = condition.measure() == NotificationMeasure.SEATS ? "%" : "";
+        boolean hasTurned = present.found() > condition.above() == notification.isResolution();
+        return (notification.isResolution() ? "Resolved" : notification.rule()) + ": "
+                + state(condition.measure(), present.found(), where) + names(present)
+                + (hasTurned ? "; it was " + notification.found() + unit + " at " + second(notification.time()) : "");
+    }
+
+    private static String state(NotificationMeasure measure, int found, String where) {
+        return switch (measure) {
+            case SEATS -> found + "% of the seats of " + where + " are in use";
+            case SESSIONS -> where + " has " + counted(found, "session");
+            case LOST_HOSTS -> counted(found, "host") + " of " + where + (found == 1 ? " is lost" : " are lost");
+            case STOPPED_SCHEDULES -> counted(found, "schedule") + " of " + where + " aborted the latest run";
+        };
+    }
+
+    private static String counted(int number, String noun) {
+        return (number == 0 ? "no" : number) + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private static Instant second(LogTime time) {
+        return Instant.ofEpochMilli(time.epochMillis()).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private static String names(ConditionNow present) {
+        List<HostId> hosts = present.lostHosts();
+        if (hosts.isEmpty()) {
+            return "";
+        }
+        int others = present.found() - hosts.size();
+        return hosts.stream().map(HostId::value).collect(Collectors.joining(", ", " (", ""))
+                + (others > 0 ? " and " + others + " more)" : ")");
+    }
+
+    private Message message(String id, String text, io.usher.proto.v1.Notification sent, List<String> hosts) {
+        NotificationMessage message = NotificationMessage.newBuilder()
+                .setId(id)
+                .setText(text)
+                .setSite(site.value())
+                .setBroker(broker.value())
+                .addAllHosts(hosts)
+                .setNotification(
+                        sent.toBuilder().clearDelivery().clearAttemptCount().clearProblem())
+                .build();
+        try {
+            return new Message(id, text, JsonFormat.printer().print(message));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a notification could not be written as JSON", e);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.usher.node.api.security;
+
+import io.usher.core.command.Answer;
+import io.usher.core.command.Answer.SiteAnswer;
+import io.usher.core.command.Command;
+import io.usher.core.command.Refusal;
+import io.usher.core.command.RefusalReason;
+import io.usher.core.command.UpdateSecuritySettings;
+import io.usher.core.model.LogPosition;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.call.Update;
+import io.usher.node.api.field.FieldChecks;
+import io.usher.proto.v1.SecuritySettings;
+import java.util.Optional;
+
+/** Reads and replaces the security settings, which share the etag of the site. */
+public record SecuritySettingsKind() implements Update.Kind<SecuritySettings> {
+
+    @Override
+    public Optional<Update.Versioned<SecuritySettings>> find(BrokerView view) {
+        return view.site().map(site -> new Update.Versioned<>(SecuritySettingsMapping.toProto(site), site.changed()));
+    }
+
+    @Override
+    public Refusal notFound() {
+        return Refusal.of(RefusalReason.SITE_NOT_FOUNDED);
+    }
+
+    @Override
+    public Command replace(SecuritySettings contents, LogPosition expected) {
+        FieldChecks checks = new FieldChecks();
+        var settings = SecuritySettingsMapping.read(checks, contents);
+        return checks.result(() -> new UpdateSecuritySettings(Optional.of(expected), settings.get()));
+    }
+
+    @Override
+    public Optional<SecuritySettings> answered(Answer answer) {
+        return answer instanceof SiteAnswer typed
+                ? Optional.of(SecuritySettingsMapping.toProto(typed.site()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,63 @@
+package io.usher.node.api.security;
+
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.resource.Resource;
+import io.usher.core.model.resource.Transfer;
+import io.usher.core.model.security.Role;
+import io.usher.core.state.BrokerView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds settings that leave the site less protected than a new one, and machines that are locked out. */
+public final class SecurityWarnings {
+
+    private SecurityWarnings() {}
+
+    /** Returns one sentence for each problem, with the command that corrects it. */
+    public static List<String> of(BrokerView view) {
+        List<String> warnings = new ArrayList<>();
+        // A site without roles authenticates nobody, and so listens on loopback only.
+        if (!view.securitySettings().strict() && !view.roles().grants().isEmpty()) {
+            String upgrade = view.featureLevel().covers(FeatureLevel.SECURITY) ? "" : "'usher site upgrade' and ";
+            warnings.add("strict security is off, so a compromised host or gateway can act as any user; read"
+                    + " \"Strict security\" in the manual, then run " + upgrade + "'usher security update --strict'");
+        }
+        SecondFactorPolicy secondFactor = view.securitySettings().secondFactor();
+        if (secondFactor.required() && secondFactor.enrollUntil().isEmpty()) {
+            warnings.add("a password alone enrolls a user's first second factor, without an end; run"
+                    + " 'usher security update --enroll-until DATE'");
+        }
+        if (view.roles().rolesOf(List.of("ou:gateways")).contains(Role.PORTAL)) {
+            warnings.add("every gateway has the role portal, and so can sign in as any user; run 'usher role grant"
+                    + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"
+                    + " ones, and then 'usher role revoke portal ou:gateways'");
+        }
+        poolsWithMixedTransfers(view)
+                .forEach(pool -> warnings.add("the resources of pool " + pool + " block different"
+                        + " transfers, so users can bypass a block through another resource; give them the same"
+                        + " --block-transfer, or pools of their own"));
+        warnings.addAll(new LockedOutMachines(view).warnings());
+        return warnings;
+    }
+
+    /** Whatever runs on a pool's hosts can reach what the user has stored there. */
+    private static Set<PoolId> poolsWithMixedTransfers(BrokerView view) {
+        Map<PoolId, List<Transfer>> first = new HashMap<>();
+        Set<PoolId> mixed = new TreeSet<>();
+        for (Resource resource : view.resources()) {
+            List<Transfer> blocked = resource.settings().blockedTransfers();
+            for (PoolId pool : resource.settings().pools()) {
+                if (!first.computeIfAbsent(pool, id -> blocked).equals(blocked)) {
+                    mixed.add(pool);
+                }
+            }
+        }
+        return mixed;
+    }
+}

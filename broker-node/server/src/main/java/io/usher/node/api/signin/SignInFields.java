@@ -1,0 +1,55 @@
+package io.usher.node.api.signin;
+
+import com.google.common.net.InetAddresses;
+import io.usher.core.model.security.Origin;
+import io.usher.core.model.security.ProviderAccount;
+import io.usher.core.model.security.SignInSource;
+import io.usher.node.api.call.Call;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.CreateSignInRequest;
+import java.util.Optional;
+
+/** Reads the fields that requests about sign-ins have in common. Throws {@link IllegalArgumentException}. */
+public final class SignInFields {
+
+    private static final String COMMON_NAME = "cn:";
+    private static final int MAX_BROWSER_SECRET = 64;
+
+    private SignInFields() {}
+
+    /**
+     * Returns where a portal's visitor is. The gateway is the caller, so it cannot name another one.
+     *
+     * @param clientAddress empty for portals of earlier releases
+     */
+    public static SignInSource source(Call call, String clientAddress) {
+        String caller = call.origin().map(Origin::identity).orElse("");
+        return new SignInSource(
+                clientAddress.isEmpty() ? "" : address(clientAddress),
+                caller.startsWith(COMMON_NAME) ? caller.substring(COMMON_NAME.length()) : caller);
+    }
+
+    /** Returns an IP address as it was given. */
+    static String address(String text) {
+        if (text.contains("%") || !InetAddresses.isInetAddress(text)) {
+            throw new IllegalArgumentException("must be an IP address without a zone");
+        }
+        return text;
+    }
+
+    /** Returns the person's account at a provider; empty for other methods, and for portals of earlier releases. */
+    public static Optional<ProviderAccount> account(CreateSignInRequest request) {
+        return Optional.of(request.getSubject())
+                .filter(subject -> !subject.isEmpty())
+                .map(subject ->
+                        new ProviderAccount(SignInToken.sha256(request.getProvider()), SignInToken.sha256(subject)));
+    }
+
+    /** Returns the hash of a browser's secret; empty for none. */
+    public static String browserSha256(String secret) {
+        if (secret.length() > MAX_BROWSER_SECRET) {
+            throw new IllegalArgumentException("must have at most " + MAX_BROWSER_SECRET + " characters");
+        }
+        return secret.isEmpty() ? "" : SignInToken.sha256(secret);
+    }
+}

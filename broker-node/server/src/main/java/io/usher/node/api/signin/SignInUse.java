@@ -1,0 +1,78 @@
+package io.usher.node.api.signin;
+
+import io.usher.core.command.Answer.SignInUpdated;
+import io.usher.core.command.UpdateSignIn;
+import io.usher.core.command.UpdateSignIn.Step;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.security.SignIn;
+import io.usher.core.model.security.SignInStatus;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.error.StatusMapping;
+import io.usher.node.replication.Freshness;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes to the log, every few minutes, that a sign-in is in use and who checks its account. A sign-in stays usable
+ * while the site cannot write: the next request tries again. Thread-safe.
+ */
+public record SignInUse(Calls calls) {
+    private static final Logger LOG = LoggerFactory.getLogger(SignInUse.class);
+
+    private static final Duration LONGEST_UNRECORDED = Duration.ofMinutes(5);
+    /** Use that is not recorded makes the idle timeout strike early, by one such part at most. */
+    private static final int PARTS_OF_IDLE_TIMEOUT = 5;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * Records what is due.
+     *
+     * @param isUse whether the person caused the request
+     * @param canCheck whether the caller is ready to check the account
+     * @return the credential if the caller has to check the account now; otherwise empty
+     */
+    public CompletionStage<String> record(SignIn signIn, boolean isUse, boolean canCheck) {
+        if (signIn.status().isEmpty()) {
+            return CompletableFuture.completedFuture("");
+        }
+        SignInStatus status = signIn.status().get();
+        LogTime now = calls.logTime();
+        CompletionStage<Boolean> used = calls.open(TIMEOUT)
+                .read(
+                        Freshness.STALE,
+                        view -> isUse && !status.used().plus(unrecorded(view)).isAfter(now))
+                .thenCompose(isDue -> submitIf(isDue.value(), signIn, Step.USE));
+        boolean isCheckDue =
+                canCheck && !status.credential().isEmpty() && !status.checkDue().isAfter(now);
+        return submitIf(isCheckDue, signIn, Step.CLAIM_CHECK)
+                .thenCombine(used, (isClaimed, isUsed) -> isClaimed ? status.credential() : "");
+    }
+
+    private static Duration unrecorded(BrokerView view) {
+        Duration part = view.securitySettings().signInIdleTimeout().dividedBy(PARTS_OF_IDLE_TIMEOUT);
+        return part.isZero() || part.compareTo(LONGEST_UNRECORDED) > 0 ? LONGEST_UNRECORDED : part;
+    }
+
+    private CompletionStage<Boolean> submitIf(boolean isDue, SignIn signIn, Step step) {
+        if (!isDue) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return calls.open(TIMEOUT)
+                .submit(new UpdateSignIn(signIn.tokenSha256(), step, List.of(), ""), "")
+                .thenApply(committed -> ((SignInUpdated) committed.reply()).isChanged())
+                .exceptionally(failure -> {
+                    LOG.debug(
+                            "could not record {} of a sign-in of {}: {}",
+                            step,
+                            signIn.user(),
+                            StatusMapping.plainText(failure));
+                    return false;
+                });
+    }
+}

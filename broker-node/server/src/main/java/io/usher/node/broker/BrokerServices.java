@@ -1,0 +1,346 @@
+package io.usher.node.broker;
+
+import io.grpc.BindableService;
+import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.SiteId;
+import io.usher.node.accessrecord.AccessRecord;
+import io.usher.node.api.AllServices;
+import io.usher.node.api.BackupGrpc;
+import io.usher.node.api.ClusterGrpc;
+import io.usher.node.api.QueueGrpc;
+import io.usher.node.api.ReplayGrpc;
+import io.usher.node.api.SessionGrpc;
+import io.usher.node.api.SignInGrpc;
+import io.usher.node.api.SiteGrpc;
+import io.usher.node.api.WhatIfGrpc;
+import io.usher.node.api.access.Authorization;
+import io.usher.node.api.agent.AgentGrpc;
+import io.usher.node.api.agent.AgentNotices;
+import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.agent.HostAccountRechecks;
+import io.usher.node.api.agent.LocalAgents;
+import io.usher.node.api.agent.LogonGrpc;
+import io.usher.node.api.application.ApplicationGrpc;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.call.ClockCheck;
+import io.usher.node.api.call.Headers;
+import io.usher.node.api.call.Tickets;
+import io.usher.node.api.enrollment.EnrollmentGrpc;
+import io.usher.node.api.enrollment.OwnSite;
+import io.usher.node.api.mapping.RoleMapping;
+import io.usher.node.api.membership.BrokerAddition;
+import io.usher.node.api.membership.BrokerFacts;
+import io.usher.node.api.membership.BrokerGrpc;
+import io.usher.node.api.membership.InvitedBrokers;
+import io.usher.node.api.membership.PrimaryCalls;
+import io.usher.node.api.membership.SiteUpgrade;
+import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.server.ApiServer;
+import io.usher.node.api.server.ApiServerSettings;
+import io.usher.node.api.server.Health;
+import io.usher.node.api.server.ServiceGate;
+import io.usher.node.api.server.SiteServices;
+import io.usher.node.api.signin.SignInAttemptGrpc;
+import io.usher.node.api.signin.SignInAttempts;
+import io.usher.node.api.watch.AssignmentWatches;
+import io.usher.node.api.watch.WatchStreams;
+import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.feed.EventFeed;
+import io.usher.node.feed.MissedArrivals;
+import io.usher.node.oidc.OidcTokens;
+import io.usher.node.peer.AccessRecordService;
+import io.usher.node.peer.AuthorityService;
+import io.usher.node.peer.FactorKeyService;
+import io.usher.node.peer.GrpcForwarder;
+import io.usher.node.peer.MembershipService;
+import io.usher.node.peer.PeerChannels;
+import io.usher.node.peer.PeerProbes;
+import io.usher.node.peer.PeerServer;
+import io.usher.node.peer.PeerStatuses;
+import io.usher.node.peer.QuestionLink;
+import io.usher.node.peer.QuestionService;
+import io.usher.node.pki.TlsDirectory;
+import io.usher.node.primary.JoiningBrokers;
+import io.usher.node.primary.PingSchedule;
+import io.usher.node.primary.PrimaryDuties;
+import io.usher.node.primary.RoutedHostPings;
+import io.usher.node.replication.GroupControl;
+import io.usher.node.replication.raft.Replication;
+import io.usher.node.telemetry.BuildVersion;
+import io.usher.node.ticket.BrokerKey;
+import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.ReloadedTrust;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds what a broker serves to clients, agents and other brokers, and connects it with the other parts. */
+final class BrokerServices {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerServices.class);
+
+    private final ServerSettings settings;
+    private final Foundation parts;
+    private final BrokerThreads threads;
+    private final CloseStack open;
+    private final FactorKeyFiles factorKeys;
+
+    /** The parts that the services of a broker need. */
+    record Foundation(
+            ServerConfig config,
+            SharedResources common,
+            Replication replication,
+            MembershipCheck belonging,
+            EventFeed feed,
+            MissedArrivals arrivals,
+            PrimaryDuties duties,
+            RoutedHostPings pings,
+            PeerChannels channels,
+            BrokerKey key,
+            AccessRecord record) {}
+
+    BrokerServices(ServerSettings settings, Foundation parts, BrokerThreads threads, CloseStack open) {
+        this.settings = settings;
+        this.parts = parts;
+        this.threads = threads;
+        this.open = open;
+        this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
+    }
+
+    /** Starts the services. Whatever they open is closed with the other parts of the broker. */
+    void serve() throws IOException {
+        Calls calls = new Calls(parts.replication(), headers(), settings.api());
+        WatchStreams watches = new WatchStreams(calls, parts.feed(), threads.wakeups());
+        Tickets tickets = new Tickets(parts.key(), threads.signing());
+        AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
+        AgentGrpc agents = agents(calls, notices);
+        PeerStatuses others = others();
+        ClusterGrpc cluster = cluster(calls, others);
+        AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
+        ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
+        BrokersAndSite brokers = brokers(calls, watches, others);
+        RotationWiring rotation = new RotationWiring(calls, parts, threads);
+        serveBrokers(cluster, brokers, new LocalAgents(calls, notices), rotation);
+        Authorization door = door(calls, rotation);
+        List<BindableService> own = List.of(
+                brokers.forClients(),
+                brokers.siteForClients(),
+                brokers.attemptsForClients(),
+                new SessionGrpc(calls, tickets, watches),
+                new QueueGrpc(calls, waiting),
+                open.add(new WhatIfGrpc(calls)),
+                replay(calls),
+                ReportWiring.serve(calls, parts, threads, open),
+                open.add(new BackupGrpc(calls)),
+                cluster,
+                new SignInGrpc(calls, door),
+                enrollment(calls),
+                rotation.forClients(),
+                FactorKeyKeeper.serve(calls, factorKeys, parts, threads),
+                logons(calls, notices, door),
+                new ApplicationGrpc(calls, allAgents(calls, notices)),
+                agents);
+        SiteServices services =
+                new SiteServices(site(), new Health(), door, Optional.of(gate), AllServices.of(calls, watches, own));
+        ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
+        // Closed before the server, which waits for its calls: streams do not end by themselves.
+        open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);
+        tick(watches, waiting, gate, services.health());
+        monitor(services, server, calls.clocks());
+    }
+
+    private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {
+        threads.repeat(settings.api().progressInterval(), watches::tellProgress);
+        threads.repeat(AssignmentWatches.TICK, waiting::tick);
+        BackgroundTasks.begin(threads, parts.replication(), probes(), gate, health);
+    }
+
+    private PeerProbes probes() {
+        return new PeerProbes(parts.replication().control(), parts.replication().group(), parts.channels());
+    }
+
+    private void monitor(SiteServices services, ApiServer server, ClockCheck clocks) throws IOException {
+        if (parts.config().monitoring().isPresent()) {
+            open.add(new MonitoringWiring(parts.config(), parts.common().api(parts.config()), server, replica(), clocks)
+                    .open(
+                            parts.config().monitoring().get(),
+                            settings.server(),
+                            services.authorization(),
+                            services.health()));
+        }
+    }
+
+    private Supplier<List<BrokerAgents>> allAgents(Calls calls, AgentNotices notices) {
+        LocalAgents local = new LocalAgents(calls, notices);
+        return () -> Stream.concat(
+                        Stream.of(local),
+                        parts.replication().members().all().stream()
+                                .filter(peer -> !peer.id().equals(self()))
+                                .map(peer -> new QuestionLink(peer, parts.channels())))
+                .toList();
+    }
+
+    private LogonGrpc logons(Calls calls, AgentNotices notices, Authorization door) {
+        threads.repeat(
+                HostAccountRechecks.INTERVAL, new HostAccountRechecks(calls, new LocalAgents(calls, notices))::tick);
+        return new LogonGrpc(calls, allAgents(calls, notices), door.signIns());
+    }
+
+    private AgentGrpc agents(Calls calls, AgentNotices notices) {
+        PingSchedule schedule = new PingSchedule(parts.config().pingInterval());
+        return new AgentGrpc(calls, new AgentGrpc.Collaborators(parts.pings(), schedule, notices));
+    }
+
+    private EnrollmentGrpc enrollment(Calls calls) {
+        ServerConfig config = parts.config();
+        OwnSite site = new OwnSite(
+                new SiteId(config.siteId()),
+                new BrokerId(config.brokerId()),
+                config.api().advertise().toString(),
+                settings.administrators());
+        return new EnrollmentGrpc(calls, tlsDirectory(), site, Clock.systemUTC());
+    }
+
+    private Optional<TlsDirectory> tlsDirectory() {
+        return parts.config().security().tlsDirectory().map(TlsDirectory::new);
+    }
+
+    private Authorization door(Calls calls, RotationWiring rotation) throws IOException {
+        settings.administrators()
+                .forEach(identity -> RoleMapping.warning(identity)
+                        .ifPresent(warning -> LOG.warn("security.administrators: {}", warning)));
+        Optional<OidcTokens> tokens = settings.oidc().isPresent()
+                ? Optional.of(open.add(OidcTokens.start(settings.oidc().get(), Clock.systemUTC())))
+                : Optional.empty();
+        CatchUpCheck catchUp = new CatchUpCheck(parts.replication());
+        threads.repeat(CatchUpCheck.TICK, catchUp::tick);
+        rotation.begin(catchUp::isDone);
+        Optional<Path> authorities = settings.server().tls().flatMap(ApiServerSettings.Tls::clientAuthorities);
+        Optional<ReloadedTrust> trust =
+                authorities.isPresent() ? Optional.of(ReloadedTls.trust(authorities.get())) : Optional.empty();
+        Predicate<SSLSession> showsRevoked = session ->
+                rotation.refuses(session) || (trust.isPresent() && trust.get().isRevoked(session));
+        return new Authorization(
+                        parts.replication()::roles,
+                        settings.administrators(),
+                        tokens,
+                        () -> catchUp.isDone() && rotation.isCurrent(),
+                        showsRevoked)
+                .withSignIns(
+                        calls, certificate -> trust.isPresent() && trust.get().isRevoked(certificate));
+    }
+
+    private SiteId site() {
+        return new SiteId(parts.config().siteId());
+    }
+
+    private BrokerId self() {
+        return new BrokerId(parts.config().brokerId());
+    }
+
+    private ReplayGrpc replay(Calls calls) {
+        return open.add(new ReplayGrpc(calls, parts.replication().recordedLog()));
+    }
+
+    private Headers headers() {
+        return new Headers(self(), parts.replication()::term);
+    }
+
+    /** Serves other brokers in the same way as clients, except that a call of another broker is not forwarded again. */
+    private void serveBrokers(ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents, RotationWiring rotation)
+            throws IOException {
+        JoiningBrokers joiningBrokers = services.joiningBrokers();
+        MembershipService members = new MembershipService(
+                site(), parts.replication(), parts.channels(), joiningBrokers, parts.belonging()::met);
+        open.add(PeerServer.start(
+                settings.replication().group(),
+                parts.replication().endpoint(),
+                parts.duties(),
+                List.of(
+                        cluster,
+                        services.forPeers(),
+                        services.siteForPeers(),
+                        services.attemptsForPeers(),
+                        members,
+                        probes(),
+                        new AccessRecordService(parts.record()),
+                        new QuestionService(agents),
+                        rotation.forPeers(),
+                        new FactorKeyService(factorKeys, threads.disk()),
+                        new AuthorityService(tlsDirectory(), threads.disk()))));
+    }
+
+    private record BrokersAndSite(
+            JoiningBrokers joiningBrokers,
+            BrokerGrpc forClients,
+            BrokerGrpc forPeers,
+            SiteGrpc siteForClients,
+            SiteGrpc siteForPeers,
+            SignInAttemptGrpc attemptsForClients,
+            SignInAttemptGrpc attemptsForPeers) {}
+
+    private BrokersAndSite brokers(Calls calls, WatchStreams watches, PeerStatuses others) throws IOException {
+        Replication replication = parts.replication();
+        GroupControl control = replication.control();
+        JoiningBrokers joiningBrokers = new JoiningBrokers();
+        BrokerAddition admissions = new BrokerAddition(control, joiningBrokers);
+        threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
+        PrimaryCalls anywhere =
+                new PrimaryCalls(control, new GrpcForwarder(replication::otherPrimary, parts.channels()));
+        PrimaryCalls hereOnly = PrimaryCalls.hereOnly(control);
+        SupportedLevels levels = new SupportedLevels(control.self(), BuildVersion.text(), others);
+        SignInAttempts attempts = new SignInAttempts(calls);
+        return new BrokersAndSite(
+                joiningBrokers,
+                new BrokerGrpc(calls, watches, anywhere, admissions, others),
+                new BrokerGrpc(calls, watches, hereOnly, admissions, others),
+                new SiteGrpc(calls, new SiteUpgrade(anywhere, levels)),
+                new SiteGrpc(calls, new SiteUpgrade(hereOnly, levels)),
+                new SignInAttemptGrpc(calls, anywhere, attempts),
+                new SignInAttemptGrpc(calls, hereOnly, attempts));
+    }
+
+    private PeerStatuses others() {
+        ServerConfig config = parts.config();
+        Replication replication = parts.replication();
+        Map<BrokerId, String> apiAddresses = new TreeMap<>();
+        config.group()
+                .peers()
+                .forEach(peer ->
+                        apiAddresses.put(new BrokerId(peer.id()), peer.api().toString()));
+        return new PeerStatuses(
+                new BrokerId(config.brokerId()),
+                replication::members,
+                id -> ApiAddresses.of(replication, id).orElse(apiAddresses.getOrDefault(id, "")),
+                parts.channels(),
+                replication.group());
+    }
+
+    private OwnReplica replica() {
+        return OwnReplica.of(parts.replication(), parts.belonging(), parts.arrivals(), parts.record(), parts.config());
+    }
+
+    private ClusterGrpc cluster(Calls calls, PeerStatuses others) throws IOException {
+        ServerConfig config = parts.config();
+        BrokerFacts facts = new BrokerFacts(
+                config.siteId(),
+                config.api().advertise().toString(),
+                config.self().raft().toString(),
+                BuildVersion.text(),
+                Instant.now(),
+                parts.replication().group());
+        return new ClusterGrpc(calls, new ClockedReplica(replica(), calls.clocks()), others, facts, threads.disk());
+    }
+}

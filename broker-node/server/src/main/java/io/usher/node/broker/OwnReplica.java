@@ -1,0 +1,104 @@
+package io.usher.node.broker;
+
+import io.usher.node.accessrecord.AccessRecord;
+import io.usher.node.api.membership.LocalReplica;
+import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.feed.MissedArrivals;
+import io.usher.node.pki.AuthorityFiles;
+import io.usher.node.pki.AuthorityWarnings;
+import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.Deadline;
+import io.usher.node.replication.ReplicaStatus;
+import io.usher.node.replication.StateDigestAt;
+import io.usher.node.replication.raft.Replication;
+import io.usher.node.tls.CertificateExpiry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * This broker's replica, with all problems of this machine that an operator should correct. Thread-safe.
+ *
+ * @param arrivals whether users arrive at the hosts
+ * @param certificates files with those that this broker shows or trusts
+ * @param authority where the site's own CA is; empty for certificates from elsewhere
+ * @param minimumFreeBytes free space without which it does not start
+ */
+record OwnReplica(
+        Replication replication,
+        MembershipCheck belonging,
+        MissedArrivals arrivals,
+        AccessRecord record,
+        List<Path> certificates,
+        Optional<TlsDirectory> authority,
+        long minimumFreeBytes)
+        implements LocalReplica {
+
+    static OwnReplica of(
+            Replication replication,
+            MembershipCheck belonging,
+            MissedArrivals arrivals,
+            AccessRecord record,
+            ServerConfig config) {
+        List<Path> files = new ArrayList<>();
+        config.api().tls().ifPresent(tls -> files.add(tls.certificate()));
+        config.api().clientAuthorities().ifPresent(files::add);
+        config.group().tls().ifPresent(tls -> {
+            files.add(tls.files().certificate());
+            files.add(tls.authorities());
+        });
+        return new OwnReplica(
+                replication,
+                belonging,
+                arrivals,
+                record,
+                List.copyOf(files),
+                config.security().tlsDirectory().map(TlsDirectory::new),
+                config.storage().minimumFreeBytes());
+    }
+
+    @Override
+    public ReplicaStatus status() throws IOException {
+        ReplicaStatus status = replication.status();
+        List<String> warnings = new ArrayList<>(status.warnings());
+        if (replication.members().voters().isEmpty()) {
+            warnings.add(belonging.whyItWaits(replication));
+        }
+        warnings.addAll(belonging.otherSites());
+        arrivals.warning().ifPresent(warnings::add);
+        record.warning().ifPresent(warnings::add);
+        Instant now = Instant.now();
+        Optional<String> ofAuthority =
+                authority.isPresent() ? AuthorityWarnings.of(authority.get(), now) : Optional.empty();
+        // Every broker has the same CA, so one warning is enough.
+        ofAuthority.filter(warning -> replication.control().leading()).ifPresent(warnings::add);
+        warnings.addAll(CertificateExpiry.warnings(certificates, now));
+        if (authority.isPresent() && !AuthorityFiles.areThere(authority.get())) {
+            warnings.add("it does not have the keys of the site's CA yet, and gets them from another broker that has"
+                    + " them; until then it issues no certificates");
+        }
+        diskWarning(status.disk().free(), minimumFreeBytes).ifPresent(warnings::add);
+        return status.withWarnings(warnings);
+    }
+
+    /** A running broker stops only at a quarter of the space without which it does not start. */
+    static Optional<String> diskWarning(long free, long minimum) {
+        return free >= minimum
+                ? Optional.empty()
+                : Optional.of("it could not restart: its storage directory has " + mebibytes(free)
+                        + " left, and storage.minimum-free is " + mebibytes(minimum) + "; free some disk space");
+    }
+
+    private static String mebibytes(long bytes) {
+        return (bytes >> 20) + " MiB";
+    }
+
+    @Override
+    public CompletionStage<StateDigestAt> digest(long minRevision, Deadline deadline) {
+        return replication.digest(minRevision, deadline);
+    }
+}

@@ -1,0 +1,97 @@
+package io.usher.node.factor;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The site keys of this broker, a file each, so that keys from another broker or an earlier site can be copied in at
+ * any time. Thread-safe; blocks on the disk.
+ */
+public final class FactorKeyFiles {
+
+    public static final String DIRECTORY = "second-factor-keys";
+
+    /** A site has one, or a few if several brokers made the first one at the same moment. */
+    private static final int MAX_KEYS = 64;
+
+    private final Path directory;
+
+    public FactorKeyFiles(Path storage) {
+        directory = storage.resolve(DIRECTORY);
+    }
+
+    /** Returns the keys in order of id. */
+    public synchronized List<FactorKey> all() {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            List<FactorKey> keys = new ArrayList<>();
+            for (Path file : files.filter(path -> path.toString().endsWith(".key"))
+                    .sorted()
+                    .toList()) {
+                if (Files.size(file) != FactorKey.BYTES) {
+                    throw new IOException(file + " is damaged; delete it, and the broker fetches it from another one");
+                }
+                keys.add(new FactorKey(Files.readAllBytes(file)));
+            }
+            return keys;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the keys in " + directory, e);
+        }
+    }
+
+    Optional<FactorKey> find(String id) {
+        return all().stream().filter(key -> key.id().equals(id)).findFirst();
+    }
+
+    synchronized FactorKey firstOrNew() {
+        if (all().isEmpty()) {
+            add(List.of(FactorKey.create()));
+        }
+        return all().get(0);
+    }
+
+    /** Stores the keys that are new. They are on disk when it returns. */
+    public synchronized void add(List<FactorKey> keys) {
+        for (FactorKey key : keys) {
+            if (find(key.id()).isEmpty()) {
+                try {
+                    write(key);
+                } catch (IOException e) {
+                    throw new UncheckedIOException("cannot store a key in " + directory, e);
+                }
+            }
+        }
+    }
+
+    private void write(FactorKey key) throws IOException {
+        if (all().size() >= MAX_KEYS) {
+            throw new IOException("it has " + MAX_KEYS + " keys already");
+        }
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        // A temporary file is readable by its owner only.
+        Path written = Files.write(Files.createTempFile(directory, "key", ".new"), key.bytes());
+        sync(written);
+        Files.move(written, directory.resolve(key.id() + ".key"), StandardCopyOption.ATOMIC_MOVE);
+        sync(directory);
+        sync(directory.resolve(".."));
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.usher.node.notice;
+
+import io.usher.node.api.mapping.NotificationMessages.Message;
+import io.usher.node.files.UnreadableTextException;
+import io.usher.node.files.WebhookFile;
+import io.usher.node.web.OutboundHttp;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Posts notifications to an address that is read from a file, together with headers, since both are often secrets. The
+ * file is read for each notification, so that changes apply at once.
+ */
+public final class Webhook implements Receiver {
+
+    private static final Duration TIME = Duration.ofSeconds(SECONDS);
+    private static final String UNUSABLE = "the file of notifications.webhook cannot be used";
+    private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
+
+    private final Path file;
+
+    /** The answer is not read, since it may be endless. */
+    private final OutboundHttp http = new OutboundHttp(Optional.empty(), TIME, 0);
+
+    /** @param file its first line is the address, each further one a header, such as {@code Authorization: Bearer X} */
+    public Webhook(Path file) {
+        this.file = file;
+    }
+
+    @Override
+    public Optional<String> tell(Message message) {
+        try {
+            HttpRequest request = request(WebhookFile.read(file))
+                    .setHeader("Content-Type", "application/json")
+                    .setHeader("Idempotency-Key", message.id())
+                    .build();
+            int status = http.send(request, Optional.of(message.json())).status();
+            return status / 100 == 2 ? Optional.empty() : Optional.of("status " + status);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("{}: {}", UNUSABLE, e.getMessage());
+            return Optional.of(UNUSABLE + ": " + e.getMessage());
+        } catch (IOException e) {
+            return Optional.of(problem(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("interrupted");
+        }
+    }
+
+    private static HttpRequest.Builder request(WebhookFile webhook) throws IOException {
+        if (!webhook.isSafe()) {
+            throw new UnsafeAddressException();
+        }
+        HttpRequest.Builder request = HttpRequest.newBuilder(webhook.address());
+        for (WebhookFile.Header header : webhook.headers()) {
+            try {
+                request.header(header.name(), header.value());
+            } catch (IllegalArgumentException e) {
+                // The message of the JDK's exception quotes the header.
+                throw new IllegalArgumentException("a header has a name or value that HTTP does not allow", e);
+            }
+        }
+        return request;
+    }
+
+    private static String problem(IOException failure) {
+        if (failure instanceof UnsafeAddressException) {
+            return "the webhook is not on a loopback address, so https is required";
+        }
+        if (failure instanceof UnreadableTextException) {
+            return UNUSABLE + ": " + failure.getMessage();
+        }
+        if (failure instanceof HttpTimeoutException) {
+            return "no answer within " + SECONDS + " s";
+        }
+        if (failure instanceof ConnectException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException) {
+            return "cannot connect";
+        }
+        if (failure instanceof SSLException) {
+            return "no trusted TLS connection";
+        }
+        return failure instanceof java.nio.file.FileSystemException
+                ? UNUSABLE
+                : "connection failed: " + failure.getClass().getSimpleName();
+    }
+
+    private static final class UnsafeAddressException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+}

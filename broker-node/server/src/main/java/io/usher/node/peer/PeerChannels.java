@@ -1,0 +1,106 @@
+package io.usher.node.peer;
+
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.usher.core.model.broker.SiteId;
+import io.usher.node.replication.Peer;
+import io.usher.node.replication.PeerTlsFiles;
+import io.usher.node.wire.ConnectionThreads;
+import io.usher.node.wire.SiteHeader;
+import io.usher.node.wire.WatchedChannel;
+import io.usher.proto.internal.v1.PeerServiceGrpc;
+import io.usher.proto.internal.v1.PeerServiceGrpc.PeerServiceFutureStub;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Keeps one connection to each broker that was ever called. Thread-safe. */
+public final class PeerChannels implements AutoCloseable {
+
+    /** Pause between attempts to reach a broker that is down. */
+    private static final long PAUSE_NANOS = 100_000_000;
+
+    /** More than any network between brokers takes. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(1);
+
+    private final SiteId site;
+    private final PeerCredentials<ChannelCredentials> known;
+    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    /** When each unreachable broker was last tried. */
+    private final Map<String, Long> attempts = new ConcurrentHashMap<>();
+
+    /**
+     * No connections yet.
+     *
+     * @param site id that is sent with every call
+     * @throws IOException when a certificate cannot be read
+     */
+    public PeerChannels(SiteId site, Optional<PeerTlsFiles> tls) throws IOException {
+        this.site = site;
+        known = PeerCredentials.client(tls);
+    }
+
+    PeerServiceFutureStub stub(Peer peer, long deadlineMillis) {
+        return PeerServiceGrpc.newFutureStub(channel(peer))
+                .withDeadlineAfter(Math.max(1, deadlineMillis), TimeUnit.MILLISECONDS);
+    }
+
+    /** For calls that only this broker may answer. */
+    Channel channel(Peer peer) {
+        return RecipientGuard.naming(peer.id(), channel(peer.peerAddress()));
+    }
+
+    /** The connection to whichever broker has the address. */
+    ManagedChannel channel(String peerAddress) {
+        ManagedChannel channel = channels.computeIfAbsent(peerAddress, this::open);
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE && isAnotherAttemptDue(peerAddress)) {
+            // gRPC would increase its pause up to two minutes for a broker that was down.
+            channel.resetConnectBackoff();
+        }
+        return channel;
+    }
+
+    private boolean isAnotherAttemptDue(String peerAddress) {
+        long now = System.nanoTime();
+        // Every read passes here, however long a broker is down.
+        return attempts.merge(peerAddress, now, (last, next) -> next - last < PAUSE_NANOS ? last : next) == now;
+    }
+
+    /**
+     * Calls on the shared connection, or on a new one while the shared one is broken: the shared one would report the
+     * result of its last attempt, although the broker may be back.
+     */
+    <T> CompletionStage<T> callAfresh(Peer peer, Function<Channel, CompletionStage<T>> call) {
+        ManagedChannel shared = channel(peer.peerAddress());
+        if (shared.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
+            return call.apply(RecipientGuard.naming(peer.id(), shared));
+        }
+        ManagedChannel own = open(peer.peerAddress());
+        return call.apply(RecipientGuard.naming(peer.id(), own)).whenComplete((answer, failure) -> own.shutdown());
+    }
+
+    private ManagedChannel open(String address) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address, known.credentials())
+                .intercept(SiteHeader.naming(site.value()))
+                .maxInboundMessageSize(PeerServer.MAX_MESSAGE_BYTES)
+                // Retries belong to the router, which knows which commands may be repeated.
+                .disableRetry()
+                .keepAliveTime(10, TimeUnit.SECONDS)
+                .keepAliveTimeout(3, TimeUnit.SECONDS);
+        ConnectionThreads.reachPeer(builder, ATTEMPT);
+        return WatchedChannel.of(builder, known.watch());
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+}

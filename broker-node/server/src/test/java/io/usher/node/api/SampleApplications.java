@@ -1,0 +1,89 @@
+package io.usher.node.api;
+
+import com.google.protobuf.ByteString;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.security.UserName;
+import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.application.ApplicationGrpc;
+import io.usher.node.api.call.Calls;
+import io.usher.node.wire.ApplicationLists;
+import io.usher.proto.v1.ApplicationAnswer;
+import io.usher.proto.v1.ApplicationAnswer.Entry;
+import io.usher.proto.v1.ApplicationQuestion;
+import io.usher.proto.v1.ConnectRequest.Answer;
+import io.usher.proto.v1.ConnectResponse.Question;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Agents with a few applications. Host h2 lacks Writer, and l1 the session helper. */
+public final class SampleApplications implements BrokerAgents {
+    private static final List<Entry> ALL = List.of(
+            entry("debian-xterm", "Terminal", "xterm"),
+            entry("libreoffice-calc", "LibreOffice Calc", "libreoffice --calc"),
+            entry("libreoffice-writer", "LibreOffice Writer", "libreoffice --writer"),
+            entry("org.xfce.mousepad", "Mousepad", "mousepad"),
+            entry("xfce4-terminal", "Terminal", "xfce4-terminal"));
+
+    private SampleApplications() {}
+
+    public static ApplicationGrpc service(Calls calls) {
+        return new ApplicationGrpc(calls, () -> List.of(new SampleApplications()));
+    }
+
+    static Entry entry(String id, String name, String command) {
+        return Entry.newBuilder()
+                .setId(id)
+                .setDisplayName(name)
+                .setCommandLine(command)
+                .setHasIcon(id.startsWith("libreoffice"))
+                .build();
+    }
+
+    /** Returns the answer of an honest host with these applications, and the programs of the sample site. */
+    static ApplicationAnswer answer(List<Entry> entries, ApplicationQuestion question) {
+        ApplicationAnswer.Builder answer = ApplicationAnswer.newBuilder();
+        ApplicationQuestion.Check check = question.getCheck();
+        switch (question.getQuestionCase()) {
+            case DIGEST -> answer.setDigest(ApplicationLists.digest(entries));
+            case LIST_FROM -> answer.addAllEntries(entries);
+            case ICON_OF -> answer.setIcon(ByteString.copyFrom(HexFormat.of().parseHex("89504e470d0a1a0a")));
+            default ->
+                answer.setInstalled(check.getProgram().endsWith(".exe")
+                        || entries.stream()
+                                .anyMatch(entry -> entry.getCommandLine().startsWith(check.getProgram())
+                                        && entry.getId().startsWith(check.getApplication())));
+        }
+        return answer.build();
+    }
+
+    @Override
+    public CompletionStage<List<SurveyReply>> survey(
+            List<HostId> hosts, ApplicationQuestion question, Duration timeout) {
+        return CompletableFuture.completedFuture(
+                hosts.stream().map(host -> reply(host, question)).toList());
+    }
+
+    private static SurveyReply reply(HostId host, ApplicationQuestion question) {
+        List<Entry> entries = ALL.stream()
+                .filter(entry -> !(host.value().equals("h2") && entry.getId().endsWith("writer")))
+                .toList();
+        return new SurveyReply(
+                host,
+                Optional.of(answer(entries, question)),
+                host.value().equals("l1") ? "openbox is not installed" : "");
+    }
+
+    @Override
+    public CompletionStage<List<PasswordHosts>> find(UserName user) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Optional<Answer>> ask(HostId host, Question question) {
+        throw new UnsupportedOperationException();
+    }
+}

@@ -1,0 +1,86 @@
+package io.usher.node.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.ConnectRequest.Answer;
+import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
+import io.usher.proto.v1.ConnectResponse.Question;
+import io.usher.proto.v1.EndOwnSessionRequest;
+import io.usher.proto.v1.ListUserResourcesRequest;
+import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What follows from a sign-in for its user and for the help desk. */
+class SignedInUserTest extends SignedInSite {
+
+    SignedInUserTest() throws IOException {}
+
+    @Test
+    void aUserEndsOnlyTheirOwnSession() {
+        EndOwnSessionRequest.Builder request = EndOwnSessionRequest.newBuilder()
+                .setSession(logon("vera", "lab").getSession())
+                .setForce(true);
+
+        request.setSignInTokenSha256(signIn("otto", "lab-1"));
+        assertThat(Errors.of(() -> logons.endOwnSession(request.build())).reason())
+                .isEqualTo("SESSION_NOT_FOUND");
+
+        request.setSignInTokenSha256(signIn("vera", "lab-1"));
+        assertThat(logons.endOwnSession(request.build()).hasHeader()).isTrue();
+        assertThat(refusalOf(PrepareLogonRequest.newBuilder().setSession(request.getSession())))
+                .isIn("SESSION_ENDING", "SESSION_NOT_FOUND");
+    }
+
+    @Test
+    void staffSeeTheAccessThatTheGroupsOfTheLatestSignInGive() {
+        signIn("vera", "lab-1");
+        ListUserResourcesRequest.Builder request =
+                ListUserResourcesRequest.newBuilder().setUser("vera");
+        var resources = ResourceServiceGrpc.newBlockingStub(channel);
+
+        assertThat(resources.listUserResources(request.build()).getKnownGroupsList())
+                .isEmpty();
+        assertThat(resources
+                        .listUserResources(request.setUseKnownGroups(true).build())
+                        .getKnownGroupsList())
+                .containsExactly("finance");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lab-1", "lab-2", "lab-3", "office-3"})
+    void anAccountIsFoundOnTheOnlyHostThatHasIt(String home) {
+        agents.hostsOfEachPool = 3;
+        for (String host : List.of("lab-1", "lab-2", "lab-3", "office-1", "office-2", "office-3")) {
+            agents.answers.put(host, host.equals(home) ? accepted("vera") : outcome(Outcome.OUTCOME_UNKNOWN_ACCOUNT));
+        }
+
+        assertThat(check("vera").getHost()).isEqualTo("hosts/" + home);
+        assertThat(agents.questions)
+                .filteredOn(Question::hasCheckPassword)
+                .as("the first host of each pool, and the one with the account")
+                .hasSizeLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void aPortalLearnsThatAPasswordHasExpiredAndNothingElseOfTheAccount() {
+        Answer.Builder expired = outcome(Outcome.OUTCOME_DONE).toBuilder();
+        expired.getPasswordBuilder()
+                .setPasswordExpired(true)
+                .setChangeRefusal("too short")
+                .addGroups("admins");
+        agents.answers.put("lab-1", expired.build());
+
+        assertThat(check("Vera"))
+                .isEqualTo(CheckPasswordResponse.newBuilder()
+                        .setAccount("vera")
+                        .setPasswordExpired(true)
+                        .setChangeRefusal("too short")
+                        .build());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.usher.node.factor;
+
+import org.jspecify.annotations.NullMarked;

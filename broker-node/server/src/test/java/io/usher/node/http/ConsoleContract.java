@@ -1,0 +1,165 @@
+package io.usher.node.http;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.usher.node.web.ConsoleFiles;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Generates the console's {@code contract.js} for the calls that its other scripts name. */
+final class ConsoleContract {
+
+    static final String FILE = "contract.js";
+
+    private static final Pattern CALL = Pattern.compile("\"(\\w+Service/\\w+)\"");
+    private static final Pattern READ = Pattern.compile("\\bask\\(\\s*" + CALL.pattern());
+    private static final List<String> READERS = List.of("admin", "operator", "auditor");
+    private static final int MAX_LINE = 120;
+
+    private static final String TEMPLATE = """
+            // Generated from the protos and the access table for the calls that the other scripts name. Do not edit:
+            // run ConsoleContractTest with -Dusher.transcripts=rewrite.
+
+            // The fields of each request that reads.
+            export const CALLS = {
+            %s};
+
+            // Who may make the calls that not every reader may. Brokers decide; the page hides what they would refuse.
+            export const ROLES = {
+            %s};
+
+            // The fields of each message and what they become: text, number, flag, time (milliseconds since 1970) and
+            // span (seconds), both null where they are not set, or another message. Those with [] are repeated. Bytes
+            // are text, in Base64. Maps are left out.
+            export const MESSAGES = {
+            %s};
+            """;
+
+    private ConsoleContract() {}
+
+    /** The text of the file, given the lines of the access table: a call, then the roles that may make it. */
+    static String generate(List<String> access) {
+        SortedSet<String> calls = named(CALL);
+        StringBuilder requests = new StringBuilder();
+        for (String call : named(READ)) {
+            Stream<String> fields =
+                    method(call).getInputType().getFields().stream().map(field -> quoted(field.getJsonName()));
+            requests.append(entry(call, "[", fields.toList(), "]"));
+        }
+        StringBuilder roles = new StringBuilder();
+        for (String line : access) {
+            List<String> words = List.of(line.split(" +"));
+            if (calls.contains(words.get(0)) && !words.containsAll(READERS)) {
+                Stream<String> allowed = READERS.stream()
+                        .filter(words::contains)
+                        .map(role -> quoted("ROLE_" + role.toUpperCase(Locale.ROOT)));
+                roles.append(entry(words.get(0), "[", allowed.toList(), "]"));
+            }
+        }
+        String messages =
+                messages().values().stream().map(ConsoleContract::entry).collect(joining());
+        return TEMPLATE.formatted(requests, roles, messages);
+    }
+
+    /** The responses of the console's calls and all messages within them, by name. */
+    static SortedMap<String, Descriptor> messages() {
+        SortedMap<String, Descriptor> messages = new TreeMap<>();
+        named(CALL).forEach(call -> collect(method(call).getOutputType(), messages));
+        return messages;
+    }
+
+    /** The name of a message or enum without its package. */
+    static String name(String fullName) {
+        return fullName.replace("usher.v1.", "");
+    }
+
+    private static void collect(Descriptor message, SortedMap<String, Descriptor> messages) {
+        if (message.getFullName().startsWith("usher.") && messages.put(name(message.getFullName()), message) == null) {
+            fields(message)
+                    .filter(field -> field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                    .forEach(field -> collect(field.getMessageType(), messages));
+        }
+    }
+
+    /** Leaves out maps: they are objects in JSON, and {@code api.js} reads repeated fields as arrays. */
+    private static Stream<FieldDescriptor> fields(Descriptor message) {
+        return message.getFields().stream().filter(field -> !field.isMapField());
+    }
+
+    private static SortedSet<String> named(Pattern call) {
+        return ConsoleFiles.scripts()
+                .filter(script -> !script.equals(FILE))
+                .flatMap(script -> call.matcher(ConsoleFiles.text(script)).results())
+                .map(found -> found.group(1))
+                .collect(toCollection(TreeSet::new));
+    }
+
+    private static MethodDescriptor method(String call) {
+        String service = call.substring(0, call.indexOf('/'));
+        try {
+            FileDescriptor file = (FileDescriptor) Class.forName("io.usher.proto.v1." + service + "OuterClass")
+                    .getMethod("getDescriptor")
+                    .invoke(null);
+            return Objects.requireNonNull(
+                    file.findServiceByName(service).findMethodByName(call.substring(service.length() + 1)),
+                    "the API has no call " + call);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("the API has no service " + service, e);
+        }
+    }
+
+    private static String kind(FieldDescriptor field) {
+        String one = switch (field.getJavaType()) {
+            case STRING, ENUM, BYTE_STRING -> "text";
+            case INT, LONG, FLOAT, DOUBLE -> "number";
+            case BOOLEAN -> "flag";
+            case MESSAGE ->
+                switch (field.getMessageType().getFullName()) {
+                    case "google.protobuf.Timestamp" -> "time";
+                    case "google.protobuf.Duration" -> "span";
+                    default -> name(field.getMessageType().getFullName());
+                };
+        };
+        return field.isRepeated() ? one + "[]" : one;
+    }
+
+    private static String entry(Descriptor message) {
+        Stream<String> fields = fields(message).map(field -> quoted(field.getJsonName()) + ": " + quoted(kind(field)));
+        return entry(name(message.getFullName()), "{", fields.toList(), "}");
+    }
+
+    private static String entry(String key, String open, List<String> items, String close) {
+        String start = "  " + quoted(key) + ": " + open;
+        String line = start + String.join(", ", items) + close + ",";
+        if (line.length() <= MAX_LINE) {
+            return line + "\n";
+        }
+        StringBuilder text = new StringBuilder(start);
+        int column = MAX_LINE;
+        for (String item : items) {
+            if (column + item.length() + 2 > MAX_LINE) {
+                text.append("\n   ");
+                column = 3;
+            }
+            text.append(' ').append(item).append(',');
+            column += item.length() + 2;
+        }
+        return text + "\n  " + close + ",\n";
+    }
+
+    private static String quoted(String text) {
+        return '"' + text + '"';
+    }
+}

@@ -1,0 +1,85 @@
+package io.usher.node.command.setup;
+
+import io.usher.node.agent.config.AgentConfig;
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.command.setup.MachineFolders.Service;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Brings xrdp on a host that is in use up to date with what {@code host join} sets up. Restarts nothing. */
+@Command(
+        name = "setup",
+        description = {
+            "Set up the session helper, which opens published applications, on a host that lacks it.",
+            "Run it as root on a host that joined with an older version or was configured by hand. It also adds the PAM"
+                    + " rule for one-time passwords. Open sessions stay; new ones get the helper."
+        },
+        footer = {"  usher host setup --dry-run", "  usher host setup", "  usher host setup --undo"})
+public final class HostSetupCommand extends SetupCommand {
+    @Option(names = "--undo", description = "Restore xrdp's sesman.ini, so that sessions start without the helper.")
+    private boolean undo;
+
+    @Override
+    protected SetupPlan plan() {
+        SesmanFiles sesman = SesmanFiles.of(folders(), programs());
+        if (undo) {
+            return new SetupPlan(sesman.uninstall());
+        }
+        Path configuration = folders().configuration(Service.AGENT);
+        if (agent().door().isEmpty()) {
+            throw refused(
+                    ExitCode.CONFLICT,
+                    "clients do not connect through the agent, so it cannot know what they open",
+                    "set door.listen in " + configuration + ", as the manual's page on hosts describes");
+        }
+        if (!Files.exists(sesman.file())) {
+            throw refused(
+                    ExitCode.CONFLICT, sesman.file() + " does not exist", "install xrdp, and run the command again");
+        }
+        List<SetupStep> steps = new ArrayList<>(sesman.install());
+        steps.add(XrdpPamFile.of(folders()).addRule());
+        return new SetupPlan(steps);
+    }
+
+    private AgentConfig agent() {
+        Path configuration = folders().configuration(Service.AGENT);
+        if (!Files.exists(configuration)) {
+            throw refused(
+                    ExitCode.NOT_FOUND,
+                    configuration + " does not exist",
+                    "run the command on the host itself; 'usher host join' makes a machine a host");
+        }
+        return PresentConfiguration.ofAgent(folders())
+                .orElseThrow(() -> refused(
+                        ExitCode.CONFLICT,
+                        configuration + " is invalid or cannot be read",
+                        "run the command as root; 'usher config check agent --config " + configuration
+                                + "' shows the errors"));
+    }
+
+    private static CommandFailedException refused(ExitCode code, String why, String toDo) {
+        return new CommandFailedException(code, "cannot set up this host", why, toDo);
+    }
+
+    @Override
+    protected void finish(PrintWriter out) {
+        if (undo) {
+            out.println("New sessions start without the session helper.");
+            return;
+        }
+        out.println();
+        out.println("New sessions start with the session helper. To publish an application:");
+        out.println(publishApplication(agent().host().pool()));
+        new HelperPackages(programs()).report(out);
+    }
+
+    static String publishApplication(String pool) {
+        return "  usher resource create editor --kind application --command-line mousepad --pool " + pool;
+    }
+}

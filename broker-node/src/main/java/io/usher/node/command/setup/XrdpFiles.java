@@ -1,0 +1,178 @@
+package io.usher.node.command.setup;
+
+import static io.usher.node.files.XrdpSettings.GLOBALS;
+
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.client.NewJoinToken;
+import io.usher.node.files.XrdpSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * xrdp's settings on this machine. Behind an agent it listens on loopback only, so that all clients come through the
+ * agent's port, and always with TLS.
+ */
+public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
+    /** Where the agent expects xrdp unless it is told otherwise. */
+    private static final Map<String, String> BEHIND_AGENT =
+            Map.of("port", "tcp://127.0.0.1:3390", "security_layer", "tls");
+
+    private static final String USER = "xrdp";
+    /** On Debian its members may read the key of the machine's certificate, which xrdp uses. */
+    private static final String KEY_READERS = "ssl-cert";
+
+    private Path settings() {
+        return folders.etc("xrdp").resolve("xrdp.ini");
+    }
+
+    /** As xrdp.ini was before. */
+    private Path copy() {
+        return folders.etc("xrdp").resolve("xrdp.ini.before-usher");
+    }
+
+    /** Puts it behind the agent. */
+    SetupStep moveAway() {
+        return new SetupStep() {
+            @Override
+            public String what() {
+                return "move xrdp behind the agent: port=" + BEHIND_AGENT.get("port") + " and security_layer=tls in "
+                        + settings() + " (before: " + copy() + ")"
+                        + (mayReadKey() ? "" : ", and user xrdp into group " + KEY_READERS);
+            }
+
+            @Override
+            public void check() {
+                requireXrdp();
+            }
+
+            @Override
+            public boolean isDone() {
+                return isBehindAgent();
+            }
+
+            @Override
+            public void run() {
+                putBehindAgent();
+            }
+        };
+    }
+
+    private boolean isBehindAgent() {
+        XrdpSettings present = read(settings());
+        return mayReadKey()
+                && (!unit().isManaged(folders.root()) || unit().isRunningWith(settings()))
+                && BEHIND_AGENT.entrySet().stream()
+                        .allMatch(
+                                wanted -> present.get(GLOBALS, wanted.getKey()).equals(Optional.of(wanted.getValue())));
+    }
+
+    private void putBehindAgent() {
+        XrdpSettings moved = read(settings());
+        if (!Files.exists(copy())) {
+            write(copy(), moved);
+        }
+        for (Map.Entry<String, String> wanted : new TreeMap<>(BEHIND_AGENT).entrySet()) {
+            moved = moved.with(GLOBALS, wanted.getKey(), Optional.of(wanted.getValue()));
+        }
+        write(settings(), moved);
+        if (!mayReadKey()) {
+            programs.run("usermod", "-aG", KEY_READERS, USER);
+        }
+        restart();
+    }
+
+    /** Makes it reachable as it was before. Other settings that were changed since then stay. */
+    public SetupStep moveBack() {
+        return new SetupStep() {
+            private boolean needsRestart;
+
+            @Override
+            public String what() {
+                return "let xrdp accept clients directly again, on the port in " + copy();
+            }
+
+            @Override
+            public boolean isDone() {
+                return !Files.exists(copy()) || !Files.exists(settings());
+            }
+
+            @Override
+            public void run() {
+                XrdpSettings before = read(copy());
+                XrdpSettings back = read(settings());
+                for (String key : new TreeMap<>(BEHIND_AGENT).keySet()) {
+                    back = back.with(GLOBALS, key, before.get(GLOBALS, key));
+                }
+                write(settings(), back);
+                needsRestart = !unit().isManaged(folders.root());
+                if (!needsRestart) {
+                    restart();
+                }
+                SystemFiles.delete(copy());
+            }
+
+            @Override
+            public Optional<String> leftToDo() {
+                return needsRestart
+                        ? Optional.of("its settings are restored; restart it, since systemd does not manage it")
+                        : Optional.empty();
+            }
+        };
+    }
+
+    private void requireXrdp() {
+        if (!Files.exists(settings())) {
+            throw new CommandFailedException(
+                    ExitCode.CONFLICT,
+                    "xrdp is not installed on this machine",
+                    settings() + " does not exist",
+                    "install it with a desktop, as with '" + NewJoinToken.HOST_INSTALL_COMMAND
+                            + "', and run the command again");
+        }
+    }
+
+    /** The session manager restarts with it, and forgets its sessions; their programs keep running. */
+    private void restart() {
+        if (!unit().isManaged(folders.root())) {
+            throw new CommandFailedException(
+                    ExitCode.PARTLY_DONE,
+                    "xrdp has its new settings, but has not read them",
+                    "systemd does not manage it on this machine",
+                    "restart xrdp and run this command again");
+        }
+        unit().restart(true);
+    }
+
+    private SystemdUnit unit() {
+        return new SystemdUnit("xrdp.service", programs);
+    }
+
+    /** Also true on distributions that have no such group. */
+    private boolean mayReadKey() {
+        Path groups = folders.etc("group");
+        try {
+            return !Files.exists(groups)
+                    || Files.readAllLines(groups).stream()
+                            .filter(line -> line.startsWith(KEY_READERS + ":"))
+                            .allMatch(line -> Arrays.asList(line.substring(line.lastIndexOf(':') + 1)
+                                            .split(","))
+                                    .contains(USER));
+        } catch (IOException e) {
+            throw WrittenConfiguration.failed(groups, e);
+        }
+    }
+
+    private static XrdpSettings read(Path file) {
+        return XrdpSettings.parse(SystemFiles.read(file));
+    }
+
+    private void write(Path file, XrdpSettings content) {
+        SystemFiles.write(file, content.text(), settings());
+    }
+}

@@ -1,5 +1,0 @@
-/** Workarounds for defects of Ratis 3.3. Each class names the behaviour and the test that tells when it can go. */
-@NullMarked
-package io.usher.node.replication.ratisfixes;
-
-import org.jspecify.annotations.NullMarked;

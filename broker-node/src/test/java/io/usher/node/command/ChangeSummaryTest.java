@@ -1,0 +1,99 @@
+package io.usher.node.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Terminal;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A person at a terminal is told what a command changed; scripts get only names and messages. */
+class ChangeSummaryTest {
+    private final SampleBroker broker;
+
+    ChangeSummaryTest() throws IOException {
+        broker = new SampleBroker();
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void tellsAPersonWhatHappenedInsteadOfTheName() {
+        assertThat(onTerminal("resource create sales --pool office").out())
+                .isEqualTo("Published desktop \"sales\" from pool office.\n");
+        assertThat(onTerminal("resource delete sales").out()).isEqualTo("Unpublished resource sales.\n");
+    }
+
+    @Test
+    void saysWhatADryRunWouldDo() {
+        Run run = onTerminal("pool create sales --dry-run");
+
+        assertThat(run.out()).startsWith("NAME").endsWith("\nWould create pool sales.\n");
+        assertThat(run.err()).isEqualTo("Nothing was changed: this was a dry run\n");
+    }
+
+    @Test
+    void printsOnlyTheNameWithoutATerminal() {
+        assertThat(run(new Run.NoTerminal(), "resource create sales --pool office"))
+                .isEqualTo(new Run(0, "resources/sales\n", ""));
+    }
+
+    @Test
+    void leavesFormatsForProgramsAloneOnATerminal() {
+        assertThat(onTerminal("pool create sales -o name")).isEqualTo(new Run(0, "pools/sales\n", ""));
+        assertThat(onTerminal("pool create support -o json").out())
+                .startsWith("{")
+                .endsWith("}\n");
+        assertThat(onTerminal("pool create legal -o yaml").out())
+                .contains("pools/legal")
+                .doesNotContain("Created");
+    }
+
+    @Test
+    void stillPrintsANewToken() {
+        assertThat(onTerminal("site upgrade").out()).startsWith("Set the feature level of the site to ");
+
+        assertThat(onTerminal("token create user vera --role admin").out())
+                .matches("Created a join token for user vera with role admin, valid until \\S+Z\\.\nusher_\\S+\n");
+    }
+
+    @Test
+    void claimsNothingAfterAFailure() {
+        Run run = onTerminal("pool create office");
+
+        assertThat(run.code()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.out()).isEmpty();
+    }
+
+    private Run onTerminal(String arguments) {
+        return run(new ConfirmingTerminal(), arguments);
+    }
+
+    private Run run(Terminal terminal, String arguments) {
+        return Run.with(Map.of("USHER_SERVER", broker.address()), terminal, arguments.split(" "));
+    }
+
+    /** A person who answers every question with yes. */
+    static final class ConfirmingTerminal implements Terminal {
+        @Override
+        public boolean isInteractive() {
+            return true;
+        }
+
+        @Override
+        public boolean confirms(String question) {
+            return true;
+        }
+
+        @Override
+        public Optional<String> asksForSecret(String question) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.usher.node.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.CallOptions;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.stub.ClientCalls;
+import io.usher.node.web.ConsoleFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The command that the console shows does what its button does. One site gets the calls of all forms, another one the
+ * commands as a shell splits them, and both end up the same. The forms are filled in by {@code commands.js}.
+ */
+class ConsoleCommandsTest {
+
+    private static final List<String> TRACES =
+            List.of("export", "audit list", "action list", "session list", "queue list", "host list", "token list");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void commandsAndCallsLeaveTheSameSite() throws Exception {
+        try (SampleBroker clicked = prepared();
+                SampleBroker typed = prepared()) {
+            ManagedChannel channel = Grpc.newChannelBuilder(clicked.address(), InsecureChannelCredentials.create())
+                    .build();
+            try {
+                for (JsonNode change : changes(clicked)) {
+                    call(channel, change.get("method").asText(), change.get("request"));
+                    usher(typed, words(change.get("command").asText()));
+                }
+            } finally {
+                channel.shutdownNow();
+            }
+
+            for (String trace : TRACES) {
+                assertThat(json(typed, trace)).as(trace).isEqualTo(json(clicked, trace));
+            }
+        }
+    }
+
+    private static SampleBroker prepared() throws IOException {
+        SampleBroker broker = new SampleBroker();
+        usher(broker, "site upgrade --yes".split(" "));
+        usher(
+                broker,
+                "resource create locked --pool=office --folder=writing --display-name=Locked --default-rule=deny"
+                        .concat(" --icon=code --rule=some:allow;group=staff")
+                        .split(" "));
+        return broker;
+    }
+
+    private JsonNode changes(SampleBroker broker) throws Exception {
+        List<String> site = Stream.of("session list", "resource list", "queue list")
+                .map(list -> json(broker, list))
+                .toList();
+        Files.writeString(folder.resolve("site.json"), site.toString());
+        ConsoleFiles.runBeside("commands.js", folder);
+        return new JsonMapper().readTree(folder.resolve("cases.json").toFile());
+    }
+
+    @SuppressWarnings("unchecked") // Each method of the API takes and gives a message.
+    private static void call(ManagedChannel channel, String name, JsonNode request) throws Exception {
+        String[] parts = name.split("/", 2);
+        var method = (MethodDescriptor<Message, Message>) Class.forName("io.usher.proto.v1." + parts[0] + "Grpc")
+                .getMethod("get" + parts[1] + "Method")
+                .invoke(null);
+        Message.Builder message = Objects.requireNonNull(
+                        ((PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype())
+                .newBuilderForType();
+        JsonFormat.parser().merge(request.toString(), message);
+        ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, message.build());
+    }
+
+    /** The arguments that a shell would give to usher. */
+    private String[] words(String command) throws IOException {
+        Path script = Files.writeString(folder.resolve("typed.sh"), "usher() { printf '%s\\0' \"$@\"; }\n" + command);
+        Process shell = new ProcessBuilder("sh", script.toString())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        // The command runs in this process, which cannot change to the folder.
+        return new String(shell.getInputStream().readAllBytes(), UTF_8)
+                .replace("=./", "=" + folder + "/")
+                .split("\0");
+    }
+
+    private static String json(SampleBroker broker, String command) {
+        return usher(broker, (command + " -o json").split(" "));
+    }
+
+    private static String usher(SampleBroker broker, String... arguments) {
+        Run run = Run.in(Map.of("USHER_SERVER", broker.address()), arguments);
+        assertThat(run.exit()).as("%s: %s", List.of(arguments), run.err()).isZero();
+        return run.out();
+    }
+}

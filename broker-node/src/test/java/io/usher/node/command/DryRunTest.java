@@ -1,0 +1,146 @@
+package io.usher.node.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.rpc.Code;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.option.ChangeCommand;
+import io.usher.node.command.FakeBroker.Asked;
+import io.usher.proto.v1.BrokerStatus;
+import io.usher.proto.v1.CancelQueueEntryResponse;
+import io.usher.proto.v1.GetAuthorityStatusResponse;
+import io.usher.proto.v1.GetBrokerStatusResponse;
+import io.usher.proto.v1.ListFoldersResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Changes that are only tried: what goes out to the broker. */
+class DryRunTest {
+
+    private final FakeBroker broker = new FakeBroker();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void everyChangeThatCanBeTriedHasACommandForItAndIsNeverMeant() {
+        supports(2);
+        Set<String> methods = methodsWithField();
+        methods.forEach(method -> broker.refuse(method, Code.NOT_FOUND, "POOL_NOT_FOUND", "asked"));
+
+        broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
+        broker.answer("GetAuthorityStatus", GetAuthorityStatusResponse.getDefaultInstance());
+        Set<String> changes = changes();
+        for (String command : CompletenessTest.COMMANDS) {
+            if (changes.stream().anyMatch(change -> command.startsWith(change + " "))) {
+                String line = command.replace(" --dry-run", "").replace(" --yes", "") + " --dry-run";
+                Run.against(broker, line.split(" "));
+            }
+        }
+
+        List<Asked> tried = broker.asked().stream()
+                .filter(asked -> methods.contains(asked.method()))
+                .toList();
+        assertThat(tried).allMatch(asked ->
+                (boolean) asked.request().getField(Objects.requireNonNull(validateOnly(asked.request()))));
+        assertThat(Set.copyOf(tried.stream().map(Asked::method).toList())).isEqualTo(methods);
+    }
+
+    @Test
+    void asksNoBrokerThatWouldCarryItOut() {
+        supports(0);
+
+        Run run = Run.against(broker, "pool", "delete", "lab", "--dry-run");
+
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err())
+                .contains(
+                        "cannot delete pools/lab",
+                        "version 0.1.0 does not support a dry run of this command",
+                        "usher cluster status")
+                .doesNotContain("Nothing was changed");
+        assertThat(broker.asked()).extracting(Asked::method).containsExactly("GetBrokerStatus");
+    }
+
+    @Test
+    void whoeverMayNotSeeTheVersionMayTryWhatTheyMayDo() {
+        broker.refuse("GetBrokerStatus", Code.PERMISSION_DENIED, "PERMISSION_DENIED", "needs another role")
+                .answer("Check", HealthCheckResponse.getDefaultInstance())
+                .answer("CancelQueueEntry", CancelQueueEntryResponse.getDefaultInstance());
+
+        Run run = Run.against(broker, "queue", "cancel", "q-33-0", "--dry-run");
+
+        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.DONE);
+        assertThat(broker.asked())
+                .extracting(Asked::request)
+                .contains(HealthCheckRequest.newBuilder()
+                        .setService("validate-only")
+                        .build());
+    }
+
+    @Test
+    void whoeverMayNotSeeTheVersionCancelsNothingOnABrokerThatWouldDoIt() {
+        broker.refuse("GetBrokerStatus", Code.PERMISSION_DENIED, "PERMISSION_DENIED", "needs another role").stream(
+                "Check",
+                Message.class,
+                (asked, observer) -> observer.onError(
+                        Status.NOT_FOUND.withDescription("unknown service").asRuntimeException()));
+
+        Run run = Run.against(broker, "queue", "cancel", "q-33-0", "--dry-run");
+
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err())
+                .contains("its version does not support a dry run of this command")
+                .doesNotContain("role");
+        assertThat(broker.asked()).extracting(Asked::method).containsExactly("GetBrokerStatus", "Check");
+    }
+
+    private void supports(int level) {
+        broker.answer(
+                "GetBrokerStatus",
+                GetBrokerStatusResponse.newBuilder()
+                        .setStatus(BrokerStatus.newBuilder().setVersion("0.1.0").setHighestFeatureLevel(level))
+                        .build());
+    }
+
+    private static Set<String> changes() {
+        return UsageTest.everyCommand().stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(spec -> spec.userObject() instanceof ChangeCommand)
+                .map(spec -> spec.qualifiedName().replaceFirst("^usher ", ""))
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> methodsWithField() {
+        return FakeBroker.SERVICES.stream()
+                .flatMap(service -> service.getMethods().stream())
+                .filter(method -> validateOnly(prototype(method)) != null)
+                .map(method -> String.valueOf(method.getBareMethodName()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Message prototype(MethodDescriptor<?, ?> method) {
+        return (Message)
+                Objects.requireNonNull(((PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessagePrototype());
+    }
+
+    private static @Nullable FieldDescriptor validateOnly(Message request) {
+        return request.getDescriptorForType().findFieldByName("validate_only");
+    }
+}

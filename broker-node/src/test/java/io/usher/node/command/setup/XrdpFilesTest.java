@@ -1,0 +1,102 @@
+package io.usher.node.command.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.usher.node.cli.CommandFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How xrdp comes behind the agent, and back. */
+class XrdpFilesTest {
+    private static final String BEFORE = """
+            [Globals]
+            ; ports to listen on
+            port=3389
+            security_layer=negotiate
+            max_bpp=32
+
+            [Xorg]
+            name=Xorg
+            port=-1
+            """;
+    private static final String BEHIND = BEFORE.replace("port=3389", "port=tcp://127.0.0.1:3390")
+            .replace("security_layer=negotiate", "security_layer=tls");
+
+    @TempDir
+    private Path folder;
+
+    private SampleMachine machine;
+
+    @BeforeEach
+    void installXrdp() throws IOException {
+        machine = new SampleMachine(folder);
+        machine.unit("xrdp.service");
+        machine.program("usermod", "#!/bin/sh\nsed -i \"s/^$2:.*/&$3/\" " + folder + "/etc/group\n");
+        machine.file("etc/group", "root:x:0:\nssl-cert:x:108:\n");
+        machine.file("etc/xrdp/xrdp.ini", BEFORE);
+    }
+
+    @AfterEach
+    void end() {
+        machine.close();
+    }
+
+    @Test
+    void movesBehindTheAgentAndSaysSo() throws IOException {
+        SetupStep step = files().moveAway();
+
+        assertThat(step.isDone()).isFalse();
+        assertThat(step.what())
+                .contains("port=tcp://127.0.0.1:3390", "security_layer=tls", "xrdp.ini.before-usher", "ssl-cert");
+        step.run();
+
+        assertThat(settings()).hasContent(BEHIND);
+        assertThat(folder.resolve("etc/group")).content().contains("ssl-cert:x:108:xrdp\n");
+        assertThat(machine.changes()).containsExactly("restart xrdp.service");
+        assertThat(files().moveAway().isDone()).isTrue();
+    }
+
+    @Test
+    void isRestartedAgainIfTheCommandWasInterruptedBefore() throws IOException {
+        machine.file("etc/xrdp/xrdp.ini", BEHIND);
+        machine.file("etc/group", "ssl-cert:x:108:xrdp\n");
+
+        assertThat(files().moveAway().isDone()).isFalse();
+    }
+
+    @Test
+    void comesBackWithEverythingElseThatWasChangedSince() throws IOException {
+        files().moveAway().run();
+        Files.writeString(settings(), Files.readString(settings()).replace("max_bpp=32", "max_bpp=24"));
+
+        SetupStep back = files().moveBack();
+        assertThat(back.isDone()).isFalse();
+        back.run();
+
+        assertThat(settings()).hasContent(BEFORE.replace("max_bpp=32", "max_bpp=24"));
+        assertThat(files().moveBack().isDone()).isTrue();
+    }
+
+    @Test
+    void isMissedBeforeAnythingIsChanged() throws IOException {
+        Files.delete(settings());
+
+        assertThatThrownBy(files().moveAway()::check)
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("apt install ./usher.deb xrdp");
+    }
+
+    private Path settings() {
+        return folder.resolve("etc/xrdp/xrdp.ini");
+    }
+
+    private XrdpFiles files() {
+        return new XrdpFiles(machine.folders(), machine.programs());
+    }
+}

@@ -1,0 +1,183 @@
+package io.usher.node.gateway.agentless;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.util.Durations;
+import io.usher.node.broker.LoneBroker;
+import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.config.Address;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.gateway.config.PublishedPort;
+import io.usher.node.gateway.process.GatewayProcess;
+import io.usher.node.rdp.SimulatedSessionHost;
+import io.usher.node.telemetry.LogThreshold;
+import io.usher.node.wire.FreePorts;
+import io.usher.proto.v1.AddHostRequest;
+import io.usher.proto.v1.CreatePoolRequest;
+import io.usher.proto.v1.CreateResourceRequest;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.ListHostsRequest;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.PoolServiceGrpc;
+import io.usher.proto.v1.Resource;
+import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.Site;
+import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UpdateSiteRequest;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real broker, real gateways, and an RDP server that knows of neither. */
+@Timeout(120)
+@Tag("slow")
+class AgentlessHostsTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir
+    private Path directory;
+
+    private Address address;
+    private LoneBroker broker;
+    private SimulatedSessionHost machine;
+
+    @BeforeEach
+    void publishAMachineOnWhichNothingIsInstalled() throws Exception {
+        ServerConfig site = LoneBroker.config(directory, LoneBroker.freePorts(), true);
+        address = site.api().listen();
+        broker = LoneBroker.startServing(site);
+        machine = SimulatedSessionHost.start();
+        SiteServiceGrpc.newBlockingStub(broker.api())
+                .updateSite(UpdateSiteRequest.newBuilder()
+                        .setSite(Site.newBuilder()
+                                .setHostLease(Durations.fromSeconds(2))
+                                .setLostAfter(Durations.fromSeconds(4)))
+                        .build());
+        PoolServiceGrpc.newBlockingStub(broker.api())
+                .createPool(CreatePoolRequest.newBuilder().setPoolId("old").build());
+        ResourceServiceGrpc.newBlockingStub(broker.api())
+                .createResource(CreateResourceRequest.newBuilder()
+                        .setResourceId("desk")
+                        .setResource(Resource.newBuilder()
+                                .setKind(Resource.Kind.KIND_DESKTOP)
+                                .addPools("pools/old"))
+                        .build());
+        HostServiceGrpc.newBlockingStub(broker.api())
+                .addHost(AddHostRequest.newBuilder()
+                        .setHostId("win7")
+                        .setHost(Host.newBuilder()
+                                .setPool("pools/old")
+                                .setAgentlessAddress(
+                                        "127.0.0.1:" + machine.address().getPort()))
+                        .build());
+    }
+
+    @AfterEach
+    void stop() {
+        machine.close();
+        broker.close();
+    }
+
+    @Test
+    void aUserComesBackToTheSameHostAlsoThroughAnotherGateway() throws Exception {
+        Address first = new Address("127.0.0.1", FreePorts.next(1));
+        String session;
+        try (GatewayProcess gateway = gateway(first)) {
+            awaitHostAt(first);
+            try (Socket alice = connect(gateway)) {
+                awaitState(Session.State.STATE_ACTIVE);
+                assertThat(alice.isConnected()).isTrue();
+            }
+            session = awaitState(Session.State.STATE_DISCONNECTED).getName();
+        }
+        Address second = new Address("127.0.0.1", FreePorts.next(1));
+        try (GatewayProcess gateway = gateway(second)) {
+            awaitHostAt(second);
+            try (Socket alice = connect(gateway)) {
+                assertThat(awaitState(Session.State.STATE_ACTIVE).getName()).isEqualTo(session);
+                assertThat(alice.isConnected()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aMachineThatStopsAnsweringIsLost() throws Exception {
+        Address place = new Address("127.0.0.1", FreePorts.next(1));
+        try (GatewayProcess gateway = gateway(place)) {
+            awaitHostAt(place);
+            assertThat(gateway.addresses()).hasSize(1);
+
+            machine.close();
+
+            await().atMost(TIMEOUT).until(() -> host().getState() == Host.State.STATE_LOST);
+        }
+    }
+
+    private void awaitHostAt(Address place) {
+        await().atMost(TIMEOUT)
+                .until(() -> host().getState() == Host.State.STATE_UP
+                        && host().getEndpoint().equals(place.toString()));
+    }
+
+    private Host host() {
+        return HostServiceGrpc.newBlockingStub(broker.api())
+                .listHosts(ListHostsRequest.getDefaultInstance())
+                .getHosts(0);
+    }
+
+    private Session awaitState(Session.State state) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> SessionServiceGrpc.newBlockingStub(broker.api())
+                                .listSessions(ListSessionsRequest.getDefaultInstance())
+                                .getSessionsList(),
+                        sessions -> sessions.size() == 1 && sessions.get(0).getState() == state)
+                .get(0);
+    }
+
+    private GatewayProcess gateway(Address place) throws IOException {
+        return GatewayProcess.start(new GatewayConfig(
+                List.of(new PublishedPort(new Address("127.0.0.1", 0), "desk")),
+                Optional.empty(),
+                "gateway",
+                List.of(address),
+                Optional.empty(),
+                Optional.empty(),
+                new GatewayConfig.Clients(false, List.of()),
+                new GatewayConfig.Users(false, 100),
+                Optional.of(new GatewayConfig.Agentless(place, place)),
+                Optional.empty(),
+                LogThreshold.WARN));
+    }
+
+    /** Returns when the machine has answered the client's first packet. */
+    private static Socket connect(GatewayProcess gateway) throws IOException {
+        Socket client = new Socket(
+                InetAddress.getLoopbackAddress(), gateway.addresses().get(0).getPort());
+        String text = HexFormat.of().formatHex("Cookie: mstshash=alice\r\n".getBytes(StandardCharsets.US_ASCII));
+        String rest = text + "0100080003000000";
+        int length = 11 + rest.length() / 2;
+        client.getOutputStream()
+                .write(HexFormat.of().parseHex(String.format("0300%04x%02xe00000000000%s", length, length - 5, rest)));
+        new DataInputStream(client.getInputStream()).readFully(new byte[19]);
+        return client;
+    }
+}

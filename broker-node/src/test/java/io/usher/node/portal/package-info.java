@@ -1,4 +1,0 @@
-@NullMarked
-package io.usher.node.portal;
-
-import org.jspecify.annotations.NullMarked;

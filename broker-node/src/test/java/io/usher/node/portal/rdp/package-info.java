@@ -1,4 +1,0 @@
-@NullMarked
-package io.usher.node.portal.rdp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,365 @@
+package io.usher.node.oidc;
+
+import static io.usher.node.oidc.FormText.encoded;
+import static io.usher.node.oidc.FormText.with;
+
+import com.google.common.hash.Hashing;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.usher.node.files.SecretFile;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Signs people in at an OpenID Connect provider, by authorization code with PKCE. It keeps nothing of a sign-in, so any
+ * gateway can finish what another began. Blocks; thread-safe.
+ */
+public final class OidcClient {
+    private static final Logger LOG = LoggerFactory.getLogger(OidcClient.class);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int RANDOM_BYTES = 32;
+    private static final int MAX_QUOTED = 300;
+
+    /** Anybody can begin a sign-in, and must not cause a request to the provider each time. */
+    private static final Duration DISCOVERY_KEPT = Duration.ofMinutes(5);
+
+    private final OidcClientSettings settings;
+    private final KeySource provider;
+    private final UserClaims userClaims;
+    private volatile Optional<Discovery> known = Optional.empty();
+
+    /**
+     * A sign-in that has begun.
+     *
+     * @param location where the browser goes
+     * @param pending secret that {@link #finish} needs, for a short-lived HttpOnly cookie; letters, digits and "-_.".
+     *     It begins with the parameter {@code state} with which the browser comes back
+     */
+    public record Start(URI location, String pending) {
+        @Override
+        public String toString() {
+            return "a sign-in at " + location.getHost();
+        }
+    }
+
+    /**
+     * A person who has signed in.
+     *
+     * @param name the user claim as it is, with its domain if it has one
+     * @param subject the claim {@code sub}, which is unique within {@link #provider}
+     * @param idToken for {@link #signOut}
+     * @param refreshToken for {@link #refresh}; empty if the provider issued none
+     */
+    public record SignedIn(
+            String name,
+            String subject,
+            List<String> groups,
+            String idToken,
+            String refreshToken,
+            List<String> factorClaims) {
+        public SignedIn {
+            groups = List.copyOf(groups);
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private record Discovery(Map<String, Object> document, long fetchedNanos) {}
+
+    /** The secrets of one sign-in. */
+    private record Pending(String state, String nonce, String verifier) {
+        static Pending parse(String text) throws TokenException {
+            if (!text.matches("[\\w-]{43}(\\.[\\w-]{43}){2}")) {
+                throw refused("this browser has no sign-in in progress, or it has expired");
+            }
+            String[] parts = text.split("\\.", -1);
+            return new Pending(parts[0], parts[1], parts[2]);
+        }
+    }
+
+    /** A step that asks the provider. */
+    private interface Step<T> {
+        T run() throws IOException, InterruptedException, ParseException, TokenException;
+    }
+
+    /**
+     * Asks the provider nothing yet, so a gateway starts while it is down.
+     *
+     * @throws IOException when a file of the settings cannot be used
+     */
+    public OidcClient(OidcClientSettings settings) throws IOException {
+        this.settings = settings;
+        this.provider = new KeySource(settings.tokens(), KeySource.TIME);
+        this.userClaims = new UserClaims(settings, provider);
+        if (settings.secretFile().isPresent()) {
+            SecretFile.read(settings.secretFile().get());
+        }
+    }
+
+    /** Identifies the provider and this client. Entra ID and AD FS give each client other subjects. */
+    public String provider() {
+        return settings.tokens().issuer() + " " + settings.clientId();
+    }
+
+    /**
+     * Begins a sign-in.
+     *
+     * @param redirect where the provider sends the browser back to
+     * @throws TokenException a temporary one, when the provider cannot be asked
+     */
+    public Start begin(URI redirect) throws TokenException {
+        Pending pending = new Pending(random(), random(), random());
+        byte[] challenge = Hashing.sha256()
+                .hashString(pending.verifier(), StandardCharsets.US_ASCII)
+                .asBytes();
+        Map<String, String> query = new LinkedHashMap<>();
+        query.put("response_type", "code");
+        query.put("client_id", settings.clientId());
+        query.put("redirect_uri", redirect.toString());
+        query.put(
+                "scope",
+                Stream.concat(Stream.of("openid"), settings.scopes().stream())
+                        .distinct()
+                        .collect(Collectors.joining(" ")));
+        query.put("state", pending.state());
+        query.put("nonce", pending.nonce());
+        query.put("code_challenge", Base64URL.encode(challenge).toString());
+        query.put("code_challenge_method", "S256");
+        return new Start(
+                with(asking(() -> required("authorization_endpoint")), query),
+                String.join(".", pending.state(), pending.nonce(), pending.verifier()));
+    }
+
+    /**
+     * Finishes a sign-in.
+     *
+     * @param redirect as given to {@link #begin}
+     * @param query the decoded parameters with which the browser came back
+     * @throws TokenException when the person is not signed in; temporary if the provider cannot be asked
+     */
+    public SignedIn finish(URI redirect, String pending, Map<String, String> query) throws TokenException {
+        Pending begun = Pending.parse(pending);
+        String code = code(begun, query);
+        return asking(() -> {
+            Map<String, Object> tokens = redeem(code, redirect, begun);
+            String idToken = JSONObjectUtils.getString(tokens, "id_token");
+            if (idToken == null) {
+                throw refused("the provider sent no ID token; allow the scope openid for this client");
+            }
+            // A provider that signs with a shared secret may publish no keys, which would hide the cause.
+            TokenCheck.requireAlgorithm(idToken);
+            // Keys that are fetched for each sign-in are never out of date.
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(discovery()));
+            JWTClaimsSet claims = check.verified(idToken);
+            requireOwn(claims, begun);
+            TokenHolder holder = check.holder(completed(claims, tokens));
+            if (!settings.allows(holder.user())) {
+                throw refused("the user's domain is not in sign-in.oidc.domains; add it there if it is yours");
+            }
+            return new SignedIn(
+                    holder.user(),
+                    claims.getSubject(),
+                    holder.groups().stream().distinct().toList(),
+                    idToken,
+                    refreshToken(tokens).orElse(""),
+                    holder.factorClaims());
+        });
+    }
+
+    /**
+     * Asks whether a person is still signed in at the provider. This may use the refresh token up.
+     *
+     * @return empty if the provider no longer accepts the token
+     * @throws TokenException when the provider has not said either
+     */
+    public Optional<Refreshed> refresh(String refreshToken) throws TokenException {
+        return asking(() -> {
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(discovery()));
+            KeySource.Answer answer = post(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+            if (answer.status() == 400
+                    && "invalid_grant"
+                            .equals(JSONObjectUtils.parse(answer.body()).get("error"))) {
+                return Optional.empty();
+            }
+            Map<String, Object> tokens = JSONObjectUtils.parse(answer.successful());
+            String next = refreshToken(tokens).orElse(refreshToken);
+            // A provider need not send another ID token.
+            if (!(tokens.get("id_token") instanceof String idToken)) {
+                return Optional.of(new Refreshed(Optional.empty(), List.of(), next));
+            }
+            TokenHolder holder = check.holder(completed(check.verified(idToken), tokens));
+            return Optional.of(new Refreshed(Optional.of(holder.user()), holder.groups(), next));
+        });
+    }
+
+    private static Optional<String> refreshToken(Map<String, Object> tokens) throws ParseException {
+        return Optional.ofNullable(JSONObjectUtils.getString(tokens, "refresh_token"));
+    }
+
+    private String code(Pending begun, Map<String, String> query) throws TokenException {
+        if (!isSame(begun.state(), query.getOrDefault("state", ""))) {
+            throw refused("the state parameter does not match the sign-in that this browser started");
+        }
+        String issuer = settings.tokens().issuer().toString();
+        if (!query.getOrDefault("iss", issuer).equals(issuer)) {
+            throw refused("the response does not come from the issuer " + issuer);
+        }
+        String code = query.get("code");
+        if (code == null || query.containsKey("error")) {
+            throw refused("the provider refused the sign-in: " + error(query));
+        }
+        return code;
+    }
+
+    private Map<String, Object> redeem(String code, URI redirect, Pending begun)
+            throws IOException, InterruptedException, ParseException, TokenException {
+        Map<String, String> form = new LinkedHashMap<>();
+        form.put("grant_type", "authorization_code");
+        form.put("code", code);
+        form.put("redirect_uri", redirect.toString());
+        form.put("code_verifier", begun.verifier());
+        KeySource.Answer answer = post(form);
+        if (answer.status() == 400 || answer.status() == 401) {
+            throw refused(
+                    "the provider rejected the code or this client: " + error(JSONObjectUtils.parse(answer.body())));
+        }
+        return JSONObjectUtils.parse(answer.successful());
+    }
+
+    /** Asks the token endpoint, as this client. */
+    private KeySource.Answer post(Map<String, String> grant) throws IOException, InterruptedException, ParseException {
+        Map<String, String> form = new LinkedHashMap<>(grant);
+        form.put("client_id", settings.clientId());
+        HttpRequest.Builder request = HttpRequest.newBuilder(required("token_endpoint"))
+                .header("Content-Type", "application/x-www-form-urlencoded");
+        if (settings.secretFile().isPresent()) {
+            String secret = SecretFile.read(settings.secretFile().get());
+            if (discovery().get("token_endpoint_auth_methods_supported") instanceof List<?> methods
+                    && !methods.contains("client_secret_basic")) {
+                form.put("client_secret", secret);
+            } else {
+                // Okta refuses a request that names the client twice.
+                form.remove("client_id");
+                byte[] pair = (encoded(settings.clientId()) + ":" + encoded(secret)).getBytes(StandardCharsets.UTF_8);
+                request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
+            }
+        }
+        return provider.post(request.build(), encoded(form));
+    }
+
+    /** Section 3.1.3.7 of OpenID Connect Core, as far as it goes beyond the checks of every token. */
+    private void requireOwn(JWTClaimsSet claims, Pending begun) throws TokenException {
+        if (!(claims.getClaim("nonce") instanceof String nonce) || !isSame(begun.nonce(), nonce)) {
+            throw refused("the ID token belongs to another sign-in");
+        }
+        Object party = claims.getClaim("azp");
+        if ((party != null || claims.getAudience().size() > 1)
+                && !settings.clientId().equals(party)) {
+            throw refused("the ID token was issued to a client other than " + settings.clientId());
+        }
+    }
+
+    private JWTClaimsSet completed(JWTClaimsSet claims, Map<String, Object> tokens)
+            throws IOException, InterruptedException, ParseException, TokenException {
+        return userClaims.completed(
+                claims, tokens, settings.usesUserInfo() ? endpoint("userinfo_endpoint") : Optional.empty());
+    }
+
+    /**
+     * Returns where a browser goes to sign out at the provider; empty if that has no such page or cannot be asked.
+     *
+     * @param back where the provider sends the browser afterwards
+     */
+    public Optional<URI> signOut(Optional<String> idToken, URI back) {
+        Map<String, String> query = new LinkedHashMap<>();
+        query.put("client_id", settings.clientId());
+        query.put("post_logout_redirect_uri", back.toString());
+        idToken.ifPresent(token -> query.put("id_token_hint", token));
+        try {
+            return asking(() -> endpoint("end_session_endpoint")).map(endpoint -> with(endpoint, query));
+        } catch (TokenException e) {
+            LOG.warn("could not sign the user out at the provider: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private URI required(String name) throws IOException, InterruptedException, ParseException {
+        return endpoint(name).orElseThrow(() -> new IOException("the discovery document has no " + name));
+    }
+
+    private Optional<URI> endpoint(String name) throws IOException, InterruptedException, ParseException {
+        Optional<URI> endpoint = Optional.ofNullable(JSONObjectUtils.getURI(discovery(), name));
+        if (endpoint.isPresent()) {
+            KeySource.requireSafe(endpoint.get());
+        }
+        return endpoint;
+    }
+
+    private Map<String, Object> discovery() throws IOException, InterruptedException, ParseException {
+        Optional<Discovery> fresh =
+                known.filter(last -> System.nanoTime() - last.fetchedNanos() < DISCOVERY_KEPT.toNanos());
+        if (fresh.isPresent()) {
+            return fresh.get().document();
+        }
+        Map<String, Object> document = provider.discover();
+        known = Optional.of(new Discovery(document, System.nanoTime()));
+        return document;
+    }
+
+    private <T> T asking(Step<T> step) throws TokenException {
+        String failed = "cannot use the provider " + settings.tokens().issuer() + ": ";
+        try {
+            return step.run();
+        } catch (IOException e) {
+            throw new TokenException(failed + e.getMessage(), true);
+        } catch (ParseException e) {
+            // The message of the cause could quote a token.
+            throw new TokenException(failed + "its response is not valid OpenID Connect JSON", true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TokenException(failed + "the gateway is stopping", true);
+        }
+    }
+
+    /** The text comes from outside and goes to the log. */
+    private static String error(Map<String, ?> answer) {
+        String text = Stream.of("error", "error_description")
+                .filter(answer::containsKey)
+                .map(name -> String.valueOf(answer.get(name)).replaceAll("[^ -~]", " "))
+                .collect(Collectors.joining(": "));
+        return text.isEmpty() ? "no reason given" : text.substring(0, Math.min(text.length(), MAX_QUOTED));
+    }
+
+    private static TokenException refused(String reason) {
+        return new TokenException(reason, false);
+    }
+
+    private static boolean isSame(String secret, String other) {
+        return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String random() {
+        byte[] bytes = new byte[RANDOM_BYTES];
+        RANDOM.nextBytes(bytes);
+        return Base64URL.encode(bytes).toString();
+    }
+}

@@ -1,0 +1,81 @@
+package io.usher.node.oidc;
+
+import com.google.common.util.concurrent.RateLimiter;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.text.ParseException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Completes the claims of an ID token: many providers return name and groups only at their UserInfo endpoint. */
+final class UserClaims {
+    private static final Logger LOG = LoggerFactory.getLogger(UserClaims.class);
+    private static final int MAX_LISTED = 50;
+    private static final String WITHOUT_USER_INFO =
+            "; have the provider put name and groups into the ID token, and set sign-in.oidc.userinfo to false";
+
+    private final OidcClientSettings settings;
+    private final KeySource provider;
+    private final RateLimiter warnings = RateLimiter.create(1.0 / 60);
+
+    UserClaims(OidcClientSettings settings, KeySource provider) {
+        this.settings = settings;
+        this.provider = provider;
+    }
+
+    /** @param tokens the response of the token endpoint */
+    JWTClaimsSet completed(JWTClaimsSet idToken, Map<String, Object> tokens, Optional<URI> userInfo)
+            throws IOException, InterruptedException, ParseException, TokenException {
+        boolean isComplete = idToken.getClaim(settings.tokens().userClaim()) != null && hasGroups(idToken);
+        JWTClaimsSet claims = isComplete || userInfo.isEmpty() ? idToken : merged(idToken, tokens, userInfo.get());
+        // Most providers omit the claim for a user without groups, so this alone is no reason to refuse.
+        if (!hasGroups(claims) && warnings.tryAcquire()) {
+            LOG.warn(
+                    "the provider sent no claim {}, so a user has no groups; if that is wrong, check"
+                            + " sign-in.oidc.groups-claim and sign-in.oidc.scopes. It sent: {}",
+                    settings.tokens().groupsClaim(),
+                    claims.getClaims().keySet().stream()
+                            .filter(name -> name.matches("[!-~]{1,200}"))
+                            .sorted()
+                            .limit(MAX_LISTED)
+                            .toList());
+        }
+        return claims;
+    }
+
+    private boolean hasGroups(JWTClaimsSet claims) {
+        return GroupsClaim.find(claims, settings.tokens().groupsClaim()) != null;
+    }
+
+    private JWTClaimsSet merged(JWTClaimsSet idToken, Map<String, Object> tokens, URI endpoint)
+            throws IOException, InterruptedException, ParseException, TokenException {
+        if (!(tokens.get("access_token") instanceof String token) || !token.matches("[!-~]+")) {
+            throw new TokenException("the provider sent no access token for its UserInfo endpoint", false);
+        }
+        KeySource.Answer answer = provider.send(HttpRequest.newBuilder(endpoint)
+                .header("Authorization", "Bearer " + token)
+                .build());
+        if (answer.status() == 401 || answer.status() == 403) {
+            throw new TokenException(
+                    "the ID token lacks the claim " + settings.tokens().userClaim() + " or "
+                            + settings.tokens().groupsClaim() + ", and the UserInfo endpoint returned HTTP status "
+                            + answer.status() + WITHOUT_USER_INFO,
+                    false);
+        }
+        if (!answer.successful().stripLeading().startsWith("{")) {
+            throw new TokenException("the UserInfo endpoint returned no plain JSON" + WITHOUT_USER_INFO, false);
+        }
+        Map<String, Object> all = new LinkedHashMap<>(JSONObjectUtils.parse(answer.body()));
+        if (!idToken.getSubject().equals(all.get("sub"))) {
+            throw new TokenException("the UserInfo subject does not match the ID token", false);
+        }
+        all.putAll(idToken.toJSONObject());
+        return JWTClaimsSet.parse(all);
+    }
+}

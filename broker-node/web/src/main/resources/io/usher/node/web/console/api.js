@@ -1,0 +1,113 @@
+// Calls of the API: JSON over HTTP, to the broker or the portal that this page came from.
+import { CALLS, MESSAGES } from "./contract.js";
+import { chosen } from "./address.js";
+
+const PATIENCE = 10_000;
+
+// A call that failed; the code is one of the Connect protocol, or "unreachable". The facts are the
+// metadata of the error, by name.
+export class Failure extends Error {
+  constructor(code, message, facts = {}) {
+    super(message);
+    this.code = code;
+    this.facts = facts;
+  }
+}
+
+// Session storage ends with the tab, and no other page can read it.
+export const token = {
+  get: () => sessionStorage.getItem("token") ?? "",
+  set: (text) => sessionStorage.setItem("token", text),
+  forget: () => sessionStorage.removeItem("token")
+};
+
+// How far the clock of the broker is ahead of this one's, in milliseconds.
+let ahead = 0;
+
+// The time of the broker's clock: waiting times must not depend on the clock of this machine.
+export function now() {
+  return Date.now() + ahead;
+}
+
+// Reads the state of the asked broker, also without a primary. The answer has every field.
+export async function ask(method, request = {}) {
+  const unknown = Object.keys(request).filter((field) => !CALLS[method].includes(field));
+  if (unknown.length > 0) {
+    throw new Error(`${method} is not asked with ${unknown}: see contract.js`);
+  }
+  const fresh = CALLS[method].includes("consistency") ? { consistency: "READ_CONSISTENCY_STALE" } : {};
+  return call(method, { ...request, ...fresh });
+}
+
+// Null for an unknown or forgotten object, and for a text that only looks like an id, as 0042-12 does.
+export function present(answer) {
+  return answer.catch((failure) => {
+    if (failure instanceof Failure && (failure.code === "not_found" || failure.code === "invalid_argument")) {
+      return null;
+    }
+    throw failure;
+  });
+}
+
+// Makes any call. Changes are made by dialog.js alone.
+export async function call(method, request) {
+  const response = await send(method, request);
+  const date = Date.parse(response.headers.get("date"));
+  if (date) {
+    ahead = date - Date.now();
+  }
+  const answer = await response.json().catch(() => null);
+  if (!answer) {
+    throw new Failure("unreachable", `incomplete or invalid response (HTTP ${response.status})`);
+  }
+  if (!response.ok) {
+    throw failureOf(answer, response.status);
+  }
+  return read(`${method.slice(method.indexOf("/") + 1)}Response`, answer);
+}
+
+function failureOf({ code = "unknown", message, details = [] }, status) {
+  const facts = details.find(({ debug }) => debug?.reason)?.debug.metadata;
+  const faults = details.flatMap(({ debug }) => debug?.fieldViolations ?? []).map(({ description }) => description);
+  // The reason in brackets is for programs.
+  const text = faults.join("; ") || message?.replace(/ \[[A-Z_]+]$/, "");
+  return new Failure(code, text || `the broker returned HTTP ${status}`, facts);
+}
+
+async function send(method, request) {
+  const headers = { "content-type": "application/json", "connect-protocol-version": "1" };
+  if (token.get()) {
+    headers.authorization = `Bearer ${token.get()}`;
+  }
+  if (chosen().site) {
+    headers["usher-site"] = chosen().site;
+  }
+  try {
+    return await fetch(`usher.v1.${method}`, {
+      method: "POST", headers, body: JSON.stringify(request), signal: AbortSignal.timeout(PATIENCE)
+    });
+  } catch (error) {
+    throw new Failure("unreachable", error.message);
+  }
+}
+
+// JSON may omit fields with their default value, and has long numbers as texts.
+function read(message, json) {
+  return Object.fromEntries(Object.entries(MESSAGES[message] ?? {}).map(([field, kind]) => [
+    field,
+    kind.endsWith("[]")
+      ? (json?.[field] ?? []).map((one) => value(kind.slice(0, -2), one))
+      : value(kind, json?.[field])
+  ]));
+}
+
+function value(kind, json) {
+  switch (kind) {
+    case "text": return json ?? "";
+    case "number": return Number(json ?? 0);
+    case "flag": return json ?? false;
+    case "time": return json ? Date.parse(json) : null;
+    case "span": return json ? Number.parseFloat(json) : null;
+    default: return read(kind, json);
+  }
+}

@@ -1,0 +1,44 @@
+// Who uses this page, and what their roles allow.
+import { isInPortal } from "./address.js";
+import { Failure, token } from "./api.js";
+import { ROLES } from "./contract.js";
+import { bdi, element } from "./dom.js";
+import { plain } from "./words.js";
+
+let roles = [];
+
+// Takes the answer of GetCaller.
+export function meet(caller) {
+  roles = caller.roles;
+}
+
+// Whether brokers let the caller make a call.
+export function may(method) {
+  return ROLES[method].some((role) => roles.includes(role));
+}
+
+// The caller, if known, with the ways out of the console; failed gets the reason why signing out did not work.
+export function introduction(caller, failed) {
+  const signOut = () => leave().catch(failed);
+  const role = ["ROLE_ADMIN", "ROLE_OPERATOR", "ROLE_AUDITOR"].find((one) => caller?.roles.includes(one));
+  return [
+    caller && element("span", { class: "remark" }, bdi(caller.identity.slice(caller.identity.indexOf(":") + 1)),
+      role && ` · ${plain(role, "ROLE_")}`),
+    isInPortal() && element("a", { href: "/" }, "My desktops"),
+    (isInPortal() || token.get()) && element("button", { type: "button", onclick: signOut }, "Sign out")
+  ];
+}
+
+async function leave() {
+  if (!isInPortal()) {
+    token.forget();
+    location.reload();
+    return;
+  }
+  const response = await fetch("/api/sign-out",
+    { method: "POST", headers: { "content-type": "application/json" }, body: "{}" });
+  if (!response.ok) {
+    throw new Failure("unknown", `the portal returned HTTP ${response.status}`);
+  }
+  location.assign((await response.json()).next);
+}

@@ -1,0 +1,207 @@
+/*
+ * The one way in which this page changes anything: a dialog that has the broker try the change without making it, shows
+ * the verdict and the command that would do the same, and then makes it.
+ *
+ * A change is {title, verb, method, request, command}, and may have {about, fields, verdict, done, result, isGrave,
+ * hasNoDryRun}. request and command make the call's message and the words of the command from the values of the
+ * fields; they throw an Objection to values that cannot work. verdict makes sentences from the answer to the dry run,
+ * or throws one, too. done is the sentence afterwards; result makes contents that stay until the dialog is closed.
+ * Optional too: attach(form) adds controls of its own, and warnings(values) resolves to texts that follow the verdict.
+ */
+import { chosen } from "./address.js";
+import { Failure, call } from "./api.js";
+import { may } from "./caller.js";
+import { actions, element, remark, renew, state } from "./dom.js";
+import { controls, lack, valuesOf } from "./fields.js";
+import { commandLine, optional } from "./shell.js";
+import { sentence } from "./words.js";
+
+// Milliseconds without a key before the next dry run.
+const TYPING = 300;
+const DONE_SHOWN = 8000;
+
+// After these the change may have been made. The same request id makes it safe to ask again.
+const UNCERTAIN = ["unreachable", "unavailable", "deadline_exceeded", "canceled", "internal", "unknown"];
+
+let doneTimer = 0;
+
+// Why a change makes no sense, found without a refusal of the broker. The level "notice" is for an unfinished form.
+export class Objection extends Error {
+  constructor(message, level = "bad") {
+    super(message);
+    this.level = level;
+  }
+}
+
+// A button that opens the dialog; nothing for a caller who may not make the change.
+export function offer(label, change, kind = null) {
+  // Screen readers list buttons without their rows.
+  const name = change.title.startsWith(label) ? change.title : `${label}: ${change.title}`;
+  return may(change.method) && element("button",
+    { type: "button", class: kind, "aria-label": name, onclick: () => new ChangeDialog(change).open() }, label);
+}
+
+// The column for the buttons of each row; none for a caller who may make no such call.
+export function offers(method, cell) {
+  return may(method) && { head: "Actions", kind: "buttons", cell: (row) => actions(cell(row)) };
+}
+
+// A line for a shell, with a button that copies it.
+export function copyable(line) {
+  const copy = ({ target }) => navigator.clipboard.writeText(line).then(
+    () => renew(target, "Copied"), () => getSelection().selectAllChildren(target.previousSibling));
+  // A line breaks between options rather than after their hyphens.
+  const parts = line.split(/(?<= )(?=--)/).map((part) => element("span", null, part));
+  return element("div", { class: "command" },
+    element("code", { dir: "ltr", tabindex: "0" }, parts),
+    element("button", { type: "button", onclick: copy }, "Copy"));
+}
+
+// Says that something is over, at the edge of the page.
+export function announce(text) {
+  const place = document.getElementById("done");
+  renew(place, element("span", null, text));
+  clearTimeout(doneTimer);
+  doneTimer = setTimeout(() => renew(place), DONE_SHOWN);
+}
+
+class ChangeDialog {
+  // Rises with each edit: the dry run of earlier values says nothing about the present ones.
+  #edition = 0;
+  // The request that has passed its dry run.
+  #request = null;
+  #timer = 0;
+  #isSending = false;
+
+  constructor(change) {
+    this.change = change;
+    this.fields = (change.fields ?? []).filter(Boolean);
+    this.dialog = document.getElementById("change");
+    this.verdict = element("div", { class: "verdict", id: "change-verdict", role: "status" });
+    this.command = element("div");
+    this.inputs = element("fieldset", null, controls(this.fields));
+    this.cancel = element("button", { type: "button", onclick: () => this.dialog.close() }, "Cancel");
+    this.confirm = element("button",
+      { class: change.isGrave ? "grave" : "primary", "aria-describedby": "change-verdict" }, change.verb);
+    this.form = element("form",
+      { novalidate: true, oninput: () => this.#edited(TYPING), onsubmit: (event) => this.#submitted(event) },
+      this.#heading(), change.about && remark(change.about), this.inputs, this.command,
+      element("div", { class: "foot" }, this.verdict, actions(this.cancel, this.confirm)));
+  }
+
+  open() {
+    this.dialog.replaceChildren(this.form);
+    this.dialog.oncancel = (event) => this.#isSending ? event.preventDefault() : undefined;
+    // A result may be a secret. The next dialog may be open before this event arrives.
+    this.dialog.onclose = () => this.dialog.open || this.dialog.replaceChildren();
+    this.change.attach?.(this.form);
+    this.dialog.showModal();
+    this.#edited(0);
+    (this.inputs.querySelector("input:enabled, select:enabled, textarea:enabled") ?? this.cancel).focus();
+  }
+
+  #heading() {
+    return element("h2", { id: "change-heading" }, this.change.title);
+  }
+
+  #edited(pause) {
+    clearTimeout(this.#timer);
+    const edition = ++this.#edition;
+    this.confirm.disabled = true;
+    renew(this.confirm, this.change.verb);
+    const values = valuesOf(this.form, this.fields);
+    const lacking = lack(this.form, this.fields);
+    this.#tell("notice", lacking || "Checking…");
+    if (lacking) {
+      renew(this.command);
+      return;
+    }
+    const refuse = (failure) => edition === this.#edition && this.#refuse(failure);
+    this.#timer = setTimeout(() => this.#tryOut(values, edition).catch(refuse), pause);
+  }
+
+  async #tryOut(values, edition) {
+    const { method, verdict, hasNoDryRun } = this.change;
+    renew(this.command);
+    const request = { ...await this.change.request(values), requestId: crypto.randomUUID() };
+    const line = commandLine([...this.change.command(values), optional("site", chosen().site)]);
+    renew(this.command, remark("Equivalent command"), copyable(line));
+    const answer = hasNoDryRun ? null : await call(method, { ...request, validateOnly: true });
+    if (edition === this.#edition) {
+      const headline = hasNoDryRun ? "This change has no dry run." : "Dry run passed. Nothing has changed yet.";
+      this.#tell(hasNoDryRun ? "notice" : "good", headline, verdict?.(answer));
+      this.#request = request;
+      this.confirm.disabled = false;
+      const warnings = await this.change.warnings?.(values) ?? [];
+      if (edition === this.#edition) {
+        this.verdict.append(...warnings.map((warning) => element("p", null, state("warning", warning))));
+      }
+    }
+  }
+
+  async #submitted(event) {
+    event.preventDefault();
+    if (this.confirm.disabled || this.#isSending) {
+      return;
+    }
+    const values = valuesOf(this.form, this.fields);
+    this.#hold(true);
+    const answer = await call(this.change.method, this.#request).catch((failure) => failure);
+    this.#hold(false);
+    dispatchEvent(new Event("changed"));
+    if (!this.form.isConnected) {
+      // Browsers close a dialog at the second Escape, whatever the page says.
+      announce(`${this.change.title}: ${answer instanceof Error ? answer.message : "done"}.`);
+    } else if (!(answer instanceof Error)) {
+      await this.#finish(answer, values);
+    } else if (UNCERTAIN.includes(answer.code)) {
+      this.#tell("warning", "The change may or may not have been applied.",
+        [sentence(answer.message), "It is safe to try again: the change will not be applied twice."]);
+      renew(this.confirm, "Try again");
+    } else {
+      this.#refuse(answer);
+      this.confirm.disabled = true;
+      this.cancel.focus();
+    }
+  }
+
+  #hold(isSending) {
+    this.#isSending = isSending;
+    this.inputs.disabled = isSending;
+    this.cancel.disabled = isSending;
+    this.confirm.setAttribute("aria-disabled", isSending);
+  }
+
+  async #finish(answer, values) {
+    const { result, done = "Done." } = this.change;
+    if (result) {
+      const close = element("button", { type: "button", class: "primary", onclick: this.cancel.onclick }, "Close");
+      this.dialog.replaceChildren(element("div", null,
+        this.#heading(), await result(answer, values), element("div", { class: "foot" }, actions(close))));
+      this.dialog.querySelector("button").focus();
+    } else {
+      this.dialog.close();
+      announce(done);
+    }
+  }
+
+  #refuse(failure) {
+    if (failure instanceof Objection) {
+      this.#tell(failure.level, sentence(failure.message));
+      return;
+    }
+    if (!(failure instanceof Failure)) {
+      reportError(failure);
+    }
+    const isOpen = UNCERTAIN.includes(failure.code);
+    this.#tell("bad", isOpen ? "The change could not be checked." : "The change cannot be applied.", [
+      sentence(failure.message),
+      isOpen && element("button", { type: "button", onclick: () => this.#edited(0) }, "Check again")
+    ]);
+  }
+
+  #tell(level, headline, more = []) {
+    renew(this.verdict, element("p", null, state(level, headline)),
+      more.filter(Boolean).map((text) => element("p", { class: "more" }, text)));
+  }
+}

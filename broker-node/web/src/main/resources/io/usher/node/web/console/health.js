@@ -1,0 +1,105 @@
+// Finds the problems of the site in its figures, and describes them in sentences.
+import { clock, count, id, many } from "./words.js";
+
+// Log entries: a larger lag is more than a short pause.
+const FAR_BEHIND = 1000;
+
+const WORST_FIRST = ["bad", "warning", "notice"];
+
+// The problems, the worst first: {level, text}, with the pool that they concern. Hosts that an administrator closed are
+// no problem.
+export function troubles(status, pools) {
+  const found = [
+    ...status.hasQuorum ? [] : [leaderless(status)],
+    ...ofBrokers(status),
+    ...status.warnings.map((text) => ({ level: "warning", text })),
+    ...warnings(status.brokers),
+    ...pools.flatMap(ofPool)
+  ];
+  return found.sort((one, other) => rank(one.level) - rank(other.level));
+}
+
+// 0 for the worst.
+export function rank(level) {
+  return WORST_FIRST.indexOf(level);
+}
+
+// Names the primary and its followers in one sentence.
+export function leadership(status) {
+  const primary = status.brokers.find((broker) => broker.role === "ROLE_PRIMARY");
+  if (!primary) {
+    return "There is no primary.";
+  }
+  // A broker that answers need not follow: its API may be reached where its Raft port is not.
+  const followers = status.brokers.filter((broker) => broker !== primary && broker.primary === primary.broker);
+  const names = new Intl.ListFormat("en").format(followers.map((broker) => broker.broker));
+  const following = names ? ` ${followers.length === 1 ? "Secondary" : "Secondaries"}: ${names}.` : "";
+  return `Primary: ${primary.broker}.${following}`;
+}
+
+export function leaderless({ header }) {
+  return {
+    level: "bad",
+    text: `${header.broker} cannot find a primary with a quorum. New sessions cannot start; `
+      + `existing sessions keep running.${header.logTime ? ` Showing data as of ${clock(header.logTime)}.` : ""}`
+  };
+}
+
+function ofBrokers(status) {
+  const found = [];
+  for (const broker of status.brokers) {
+    if (broker.error) {
+      found.push({ level: "warning", text: `Broker ${broker.broker}: ${broker.error}` });
+    } else if (status.hasQuorum && !broker.primary) {
+      found.push({ level: "warning", text: `Broker ${broker.broker} is not connected to a primary.` });
+    } else if (broker.lag > FAR_BEHIND) {
+      found.push({ level: "warning", text: `Broker ${broker.broker} is ${count(broker.lag)} log entries behind.` });
+    }
+  }
+  if (status.attainableFeatureLevel > status.featureLevel) {
+    found.push({
+      level: "notice",
+      text: `The site is at feature level ${status.featureLevel}, but all brokers support `
+        + `${status.attainableFeatureLevel}: see 'usher site upgrade'.`
+    });
+  }
+  return found;
+}
+
+// The warnings of the brokers, each once, since all brokers report the same about their site.
+function warnings(brokers) {
+  const tellers = new Map();
+  for (const broker of brokers) {
+    for (const text of broker.warnings) {
+      tellers.set(text, [...tellers.get(text) ?? [], broker.broker]);
+    }
+  }
+  return [...tellers].map(([text, names]) => ({ level: "warning", text: `${names.join(", ")}: ${text}` }));
+}
+
+function ofPool(pool) {
+  const found = remarks(pool).filter(({ level }) => level !== "notice");
+  return found.length === 0 ? [] : [{
+    level: found[0].level,
+    text: `Pool ${id(pool.name)}: ${found.map(({ text }) => text).join(", ")}.`,
+    pool: id(pool.name)
+  }];
+}
+
+// Remarks on a pool, the worst first: {level, text}.
+export function remarks(pool) {
+  if (pool.hostCount === 0) {
+    return [{ level: "notice", text: "no hosts yet" }];
+  }
+  const waiting = pool.waitingCount > 0 ? ` and ${count(pool.waitingCount)} waiting` : "";
+  const closed = pool.hostCount - pool.openHostCount - pool.lostHostCount;
+  return [
+    pool.openHostCount === 0 && { level: "bad", text: `no open hosts${waiting}` },
+    pool.openHostCount > 0 && pool.freeSeatCount === 0
+      && { level: waiting ? "bad" : "warning", text: `full${waiting}` },
+    pool.lostHostCount > 0 && { level: "warning", text: `${many(pool.lostHostCount, "host")} lost` },
+    pool.openHostCount < pool.minOpenHosts
+      && { level: "warning", text: `fewer than ${many(pool.minOpenHosts, "open host")}` },
+    closed > 0 && { level: "notice", text: `${many(closed, "host")} draining or disabled` }
+  ].filter(Boolean);
+}

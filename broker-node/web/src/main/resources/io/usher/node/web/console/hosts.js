@@ -1,0 +1,137 @@
+// The hosts of the site or of one pool. The broker sorts and filters them, so the page holds a hundred of any number.
+import { chosen, link } from "./address.js";
+import { ask, now } from "./api.js";
+import { message } from "./assist.js";
+import { offer, offers } from "./dialog.js";
+import { actions, bar, element, heading, remark, state, table } from "./dom.js";
+import { drain, open, removeHost } from "./drain.js";
+import { options } from "./fields.js";
+import { addMachine } from "./join.js";
+import { logonButtons, remarked } from "./pools.js";
+import { readUsage, usageCard } from "./usage.js";
+import { count, id, many, percent, span, word } from "./words.js";
+
+const PAGE = 100;
+
+const ORDERS = new Map([
+  ["trouble", "State"], ["name", "Name"], ["sessions", "Sessions"], ["cpu", "CPU"], ["memory", "Memory"]
+]);
+
+// What the choice "only" adds to the request.
+const ONLY = new Map([["lost", { state: "STATE_LOST" }], ["closed", { closedOnly: true }]]);
+
+const COLUMNS = [
+  { head: "Host", order: "name", cell: (host) => element("a", { href: link({ find: host.name }) }, id(host.name)) },
+  { head: "Pool", cell: (host) => element("a", { href: link({ pool: id(host.pool) }) }, id(host.pool)) },
+  { head: "State", order: "trouble", cell: condition },
+  {
+    head: "Sessions", order: "sessions", kind: "level",
+    cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.effectiveMaxSessions)}`]
+  },
+  { head: "CPU", order: "cpu", kind: "number", cell: cpu },
+  { head: "Memory", order: "memory", kind: "number", cell: memory }
+];
+
+export async function read(choice, site, before) {
+  const listed = await ask("HostService/ListHosts", {
+    pageSize: PAGE, pageToken: choice.page, pool: choice.pool && `pools/${choice.pool}`, ...ONLY.get(choice.only),
+    idContains: choice.named.trim(), order: `ORDER_${orderOf(choice).toUpperCase()}`, lowestFirst: choice.lowest !== ""
+  });
+  return { listed, usage: choice.pool && await readUsage(`pools/${choice.pool}`, before?.usage) };
+}
+
+export function show({ listed, usage }, { pools }, choice) {
+  const pool = pools.find(({ name }) => id(name) === choice.pool);
+  const columns = COLUMNS.filter(({ head }) => head !== "Pool" || !choice.pool)
+    .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
+  const buttons = offers("HostService/ControlHostLogons", (host) => hostButtons(host, pools));
+  const turn = (text, page) => element("a", { href: changed(choice, { page }) }, text);
+  return [
+    heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
+      pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
+      offer("Add a host", addMachine("host", pool ? [pool] : pools))),
+    pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
+    usage && usageCard(usage),
+    element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },
+      filters(choice, pools),
+      element("p", { class: "remark", role: "status" }, many(listed.totalSize, "host")),
+      listed.hosts.length > 0 && table("Hosts", [...columns, buttons], listed.hosts, (host) => host.name),
+      actions(choice.page && turn("First page", ""), listed.nextPageToken && turn("Next page", listed.nextPageToken)),
+      listed.totalSize === 0 && !choice.named && !choice.only && remark("Hosts appear here after they join."))
+  ];
+}
+
+// One host as a table of its own.
+export function hostTable(host) {
+  return table(`Host ${id(host.name)}`, COLUMNS, [host], () => host.name);
+}
+
+export function hostButtons(host, pools) {
+  return [
+    !isUp(host) && offer("Remove", removeHost(host)),
+    host.logonControl === "LOGON_CONTROL_ENABLED"
+      ? offer("Drain", drain(host.name, pools.find(({ name }) => name === host.pool)))
+      : offer("Enable", open(host.name))
+  ];
+}
+
+function orderOf({ order }) {
+  return ORDERS.has(order) ? order : "trouble";
+}
+
+// The link to the first page of another selection.
+function changed(choice, changes) {
+  return link({ ...choice, view: "hosts", page: "", ...changes });
+}
+
+// A second click on a number turns its order round.
+function sorting(order, choice) {
+  const isChosen = order === orderOf(choice);
+  const turns = isChosen && !choice.lowest && order !== "name";
+  return {
+    href: changed(choice, { order, lowest: turns ? "1" : "" }),
+    direction: isChosen && (choice.lowest || order === "name" ? "ascending" : "descending")
+  };
+}
+
+function filters(choice, pools) {
+  // Each key would otherwise be a step of the back button.
+  const set = (key) => ({ target }) => location.replace(changed(chosen(), { [key]: target.value }));
+  const select = (label, key, choices, kind) => element("label", { class: kind }, label,
+    element("select", { oninput: set(key) }, options(choices, choice[key])));
+  return element("div", { class: "filters" },
+    element("label", null, "Name contains", element("input",
+      { type: "search", value: choice.named, maxlength: 63, autocapitalize: "none", oninput: set("named") })),
+    select("Pool", "pool", [["", "All"], ...pools.map(({ name }) => [id(name), id(name)])]),
+    select("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"]]),
+    // In a narrow place the table has no heads to click on.
+    select("Sort by", "order", [...ORDERS], "narrow"));
+}
+
+function condition(host) {
+  if (!isUp(host)) {
+    return state("bad", `lost for ${span((now() - host.stateTime) / 1000)}`);
+  }
+  const level = host.logonControl === "LOGON_CONTROL_ENABLED" ? "good" : "notice";
+  return [
+    state(level, word("LogonControl", host.logonControl)),
+    host.failedLogons > 0 && state("warning", `${many(host.failedLogons, "failed logon")}`)
+  ].filter(Boolean);
+}
+
+function cpu(host) {
+  return isUp(host) ? percent(host.load.cpuPermille / 1000) : "–";
+}
+
+function memory({ state, load }) {
+  const isKnown = state === "STATE_UP" && load.memoryTotalBytes > 0;
+  return isKnown ? percent(load.memoryUsedBytes / load.memoryTotalBytes) : "–";
+}
+
+function isUp(host) {
+  return host.state === "STATE_UP";
+}
+
+function share(host) {
+  return host.effectiveMaxSessions === 0 ? 0 : host.sessionCount / host.effectiveMaxSessions;
+}

@@ -1,0 +1,66 @@
+// What a user may open, why not the rest, and what a logon would get at this moment.
+import { link } from "./address.js";
+import { ask } from "./api.js";
+import { explained } from "./decision.js";
+import { bdi, card, element, remark, state, table } from "./dom.js";
+import { id, word } from "./words.js";
+
+const MOST = 200;
+
+// For what search.js found. The trial is the id of the resource to try; before is the last result.
+export async function readProspects({ sought, decisions, sessions }, trial, before) {
+  // Only a refusal keeps the groups.
+  const refusal = decisions.find(({ groups, clientAddress }) => groups.length > 0 || clientAddress);
+  const { clientName, clientAddress, clientOs, gateway } = refusal ?? sessions[0] ?? {};
+  const asker = { user: sought, clientName, clientAddress, clientOs, gateway, useKnownGroups: true };
+  const list = (more) => ask("ResourceService/ListUserResources", { ...asker, ...more, showHidden: true, pageSize: MOST });
+  const known = await list();
+  const groups = known.knownGroups?.length > 0 ? [] : refusal?.groups ?? [];
+  const logon = { ...asker, groups, resource: `resources/${trial}` };
+  const [listed, forecast] = await Promise.all([
+    groups.length > 0 ? list({ groups }) : known,
+    // A forecast copies the whole state, so it is made once.
+    before?.forecast ?? (trial && ask("WhatIfService/Forecast", { logon }))
+  ]);
+  return { listed, forecast, groups };
+}
+
+export function prospectCards({ listed, forecast, groups }, user) {
+  const known = listed.knownGroups ?? [];
+  const columns = [
+    { head: "Resource", cell: ({ displayName, resource }) => bdi(displayName || id(resource)) },
+    { head: "Access", cell: (resource) => access(resource, groups.length + known.length > 0) },
+    {
+      head: "Test", kind: "buttons",
+      cell: ({ resource }) => element("a", {
+        href: link({ find: user, trial: id(resource) }), "aria-label": `Simulate logon to ${id(resource)}`
+      }, "Simulate logon")
+    }
+  ];
+  return listed.resources.length > 0 && card("Access to resources",
+    remark(groups.length > 0
+      ? ["Based on the groups in the last denied request: ", bdi(groups.join(", ")), "."]
+      : known.length > 0 ? ["Based on the groups of the last sign-in: ", bdi(known.join(", ")), "."]
+      : "The user's groups are unknown, so group rules may allow more than is shown here."),
+    element("div", { role: "status" }, forecast && element("div", { class: "trial" },
+      element("h3", null, "Simulated logon (nothing was changed)"), explained(forecast.decision, true))),
+    table("Access to resources", columns, listed.resources, ({ resource }) => resource),
+    listed.nextPageToken && remark(`Showing the first ${MOST}.`));
+}
+
+function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups) {
+  if (visibility === "VISIBILITY_ACCESS_DENIED") {
+    const { owner, ruleId } = filters.at(-1);
+    if (!hasGroups && !ruleId) {
+      return state("warning", `no rule of ${owner} allows it, unless by a group`);
+    }
+    return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}` : `denied: no rule of ${owner} allows it`);
+  }
+  if (condition === "STATE_ENABLED") {
+    return state("good", "allowed");
+  }
+  return state("warning", [
+    word("Resource.State", condition), stateOwner.startsWith("folders/") && ` (inherited from ${stateOwner})`,
+    condition === "STATE_MAINTENANCE" && maintenanceMessage && [": ", bdi(maintenanceMessage)]
+  ]);
+}

@@ -1,0 +1,162 @@
+// The access record: totals, and for those who may see names, the latest events.
+import { chosen, link } from "./address.js";
+import { ask, now } from "./api.js";
+import { may } from "./caller.js";
+import { saveCsv } from "./csv.js";
+import { announce } from "./dialog.js";
+import { element, heading, remark, state, table } from "./dom.js";
+import { EVENT_COLUMNS, eventsAsCsv, totalColumns, totalsAsCsv } from "./report-rows.js";
+import { count, dayAndTime } from "./words.js";
+
+/**
+ * @typedef {{ label: string, by?: string, kinds?: string[] }} Report totals by something, or events of some kinds
+ * @typedef {{ only: string, days: string, named: string }} Choice
+ * @typedef {{ gaps: { startTime: number | null, endTime: number }[], damagedFiles: string[] }} Omissions
+ * @typedef {{ rows: any[], next: string, omissions: Omissions }} Page next is empty at the end
+ */
+
+/** @type {Record<string, Report>} */
+const REPORTS = {
+  "": { label: "Totals by day", by: "day" },
+  users: { label: "Totals by user", by: "user" },
+  resources: { label: "Totals by resource", by: "resource" },
+  hosts: { label: "Totals by host", by: "host" },
+  "sign-ins": { label: "Sign-ins", kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR", "KIND_SIGN_OUT"] },
+  failures: {
+    label: "Failures",
+    kinds: ["KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_ENROLLMENT_REFUSED",
+      "KIND_RENEWAL_REFUSED"]
+  },
+  usage: {
+    label: "Usage", kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END"]
+  },
+  events: { label: "All events", kinds: [] }
+};
+
+const PERIODS = [["1", "Today"], ["", "Last 7 days"], ["30", "Last 30 days"], ["90", "Last 90 days"],
+  ["365", "Last 365 days"]];
+
+const SHOWN_EVENTS = 100;
+const SHOWN_TOTALS = 1000;
+const MOST_SAVED = 100_000;
+// A report is read again after this many times as long as it took, so that an open page does not keep a broker busy.
+const REST = 50;
+
+const seesNames = () => may("ReportService/ListAccessEvents");
+
+function offered() {
+  return Object.entries(REPORTS).filter(([, { by }]) => seesNames() || (by && by !== "user"));
+}
+
+/** @param {Choice} choice */
+function reportOf({ only }) {
+  return offered().find(([key]) => key === only)?.[1] ?? REPORTS[""];
+}
+
+/** @param {Choice} choice */
+function filterOf(choice) {
+  const days = Number(PERIODS.find(([key]) => key === choice.days)?.[0] || 7);
+  const start = new Date(now());
+  start.setHours(0, 0, 0, 0);
+  start.setDate(start.getDate() - days + 1);
+  const user = seesNames() ? choice.named.trim() : "";
+  return { startTime: start.toISOString(), kinds: reportOf(choice).kinds, user };
+}
+
+/**
+ * @param {Report} report
+ * @param {object} filter
+ * @param {{ pageSize: number, from: string }} page
+ * @returns {Promise<Page>}
+ */
+async function readPage({ by }, filter, { pageSize, from }) {
+  if (by) {
+    const { totals, nextPageToken, omissions } = await ask("ReportService/ListAccessTotals", {
+      filter, grouping: `GROUPING_${by.toUpperCase()}`, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+      withoutNames: !seesNames(), pageSize, pageToken: from
+    });
+    return { rows: totals, next: nextPageToken, omissions };
+  }
+  const { events, hasMore, nextPosition, omissions } = await ask("ReportService/ListAccessEvents",
+    { filter, newestFirst: true, pageSize, afterPosition: from });
+  return { rows: events, next: hasMore ? nextPosition : "", omissions };
+}
+
+/**
+ * @param {Choice} choice
+ * @param {unknown} site
+ * @param {Page & { freshUntil: number }} [before]
+ */
+export async function read(choice, site, before) {
+  const began = performance.now();
+  if (before && began < before.freshUntil) {
+    return before;
+  }
+  const report = reportOf(choice);
+  const pageSize = report.by ? SHOWN_TOTALS : SHOWN_EVENTS;
+  const page = await readPage(report, filterOf(choice), { pageSize, from: "" });
+  return { ...page, freshUntil: began + (performance.now() - began) * REST };
+}
+
+/** @param {Choice} choice */
+async function save(choice) {
+  const report = reportOf(choice);
+  const filter = filterOf(choice);
+  const rows = [];
+  let from = "";
+  do {
+    const page = await readPage(report, filter, { pageSize: 5000, from });
+    rows.push(...page.rows);
+    from = page.next;
+  } while (from && rows.length < MOST_SAVED);
+  if (from) {
+    throw new Error(`the report has more than ${count(MOST_SAVED)} rows. Choose a shorter period, or use usher report`);
+  }
+  saveCsv(`usher-${choice.only || "days"}.csv`, report.by ? totalsAsCsv(rows, report.by) : eventsAsCsv(rows.reverse()));
+}
+
+/**
+ * @param {Page} page
+ * @param {unknown} site
+ * @param {Choice} choice
+ */
+export function show({ rows, next, omissions }, site, choice) {
+  const { label, by } = reportOf(choice);
+  const download = () => save(choice).catch(({ message }) => announce(`Could not download: ${message}.`));
+  return [
+    heading("Reports", element("button", { type: "button", onclick: download }, "Download CSV")),
+    !seesNames() && remark("Reports with names need the role admin or reporter."),
+    element("div", { class: "card" },
+      filters(choice),
+      notes(omissions),
+      rows.length === 0 ? remark("Nothing was recorded in this period.") : table(
+        label, by ? totalColumns(by) : EVENT_COLUMNS, rows, (/** @type {any} */ row) => row.position ?? `/${row.key}`),
+      next !== "" && remark(`The ${by ? "first" : "latest"} ${count(rows.length)} rows. Download CSV has all.`))
+  ];
+}
+
+/** @param {Choice} choice */
+function filters(choice) {
+  /** @type {(key: string) => (event: { target: HTMLInputElement }) => void} */
+  const set = (key) => ({ target }) => location.replace(link({ ...chosen(), [key]: target.value }));
+  /** @type {(label: string, key: "only" | "days", choices: string[][]) => unknown} */
+  const select = (label, key, choices) => element("label", null, label, element("select", { oninput: set(key) },
+    choices.map(([value, text]) => element("option", { value, selected: value === choice[key] }, text))));
+  return element("div", { class: "filters" },
+    select("Report", "only", offered().map(([key, { label }]) => [key, label])),
+    select("Period", "days", PERIODS),
+    seesNames() && element("label", null, "Only this user", element("input",
+      { type: "search", value: choice.named, maxlength: 256, autocapitalize: "none", oninput: set("named") })));
+}
+
+/** @param {Omissions} omissions */
+function notes({ gaps, damagedFiles }) {
+  /** @param {string} text */
+  const warning = (text) => element("p", null, state("warning", text));
+  return [
+    gaps.map(({ startTime, endTime }) => startTime === null
+      ? remark(`This broker's access record begins on ${dayAndTime(endTime)}.`)
+      : warning(`Events from ${dayAndTime(startTime)} to ${dayAndTime(endTime)} may be missing on this broker.`)),
+    damagedFiles.map((file) => warning(`Events are missing: this broker's file ${file} is damaged.`))
+  ];
+}

@@ -1,0 +1,46 @@
+// The planned maintenance of pools.
+import { link } from "./address.js";
+import { ask } from "./api.js";
+import { offer, offers } from "./dialog.js";
+import { element, heading, remark, state, table } from "./dom.js";
+import { dropSchedule, plan, repetition } from "./plan.js";
+import { dayAndTime, id, sentence, span, word } from "./words.js";
+
+const COLUMNS = [
+  { head: "Schedule", cell: ({ name }) => id(name) },
+  { head: "Pool", cell: ({ pool }) => element("a", { href: link({ pool: id(pool) }) }, id(pool)) },
+  { head: "When", cell: repetition },
+  { head: "Steps", kind: "time", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
+  { head: "Next run", cell: progress }
+];
+
+export function read() {
+  return ask("ScheduleService/ListSchedules", { pageSize: 1000 });
+}
+
+export function show({ schedules, nextPageToken }, { pools }) {
+  const buttons = offers("ScheduleService/DeleteSchedule", (schedule) => offer("Remove", dropSchedule(schedule)));
+  return [
+    heading("Schedules", pools.length > 0 && offer("Schedule maintenance", plan(pools), "primary")),
+    element("div", { class: "card" },
+      schedules.length > 0
+        ? table("Schedules", [...COLUMNS, buttons], schedules, ({ name }) => name)
+        : remark("No schedules yet. A schedule drains a pool, warns its users and enables the pool again afterwards."),
+      nextPageToken && remark("Showing the first 1,000."))
+  ];
+}
+
+function step({ offset, action }) {
+  const time = offset ? `${span(Math.abs(offset))} ${offset < 0 ? "before" : "after"}` : "at the start";
+  return element("li", null, word("Schedule.Action", action), " ", element("span", { class: "remark" }, time));
+}
+
+function progress({ latestStartTime, givenUp, stepsDone, steps, nextStartTimes: [next], warnings }) {
+  const isUnderWay = latestStartTime && !givenUp && stepsDone < steps.length;
+  return [
+    isUnderWay && state("warning", `in progress, ${stepsDone} of ${steps.length} steps done`),
+    givenUp && state("bad", `abandoned the run of ${dayAndTime(latestStartTime)}`),
+    next ? dayAndTime(next) : !isUnderWay && "never",
+    warnings.map((text) => element("p", null, state("warning", sentence(text))))
+  ];
+}

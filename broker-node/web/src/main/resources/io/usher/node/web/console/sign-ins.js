@@ -1,0 +1,85 @@
+// The part of a user's page that answers "why can't I get in?": sign-ins, and the attempts of the last week.
+import { ask, now } from "./api.js";
+import { may } from "./caller.js";
+import { offer } from "./dialog.js";
+import { actions, bdi, card, element, remark, table } from "./dom.js";
+import { EVENT_COLUMNS } from "./report-rows.js";
+import { clock, isolated, plain } from "./words.js";
+
+/** @typedef {{ method: string, clientAddress: string, gateway: string, createTime: number }} SignIn */
+/** @typedef {import("./report-rows.js").AccessEvent} AccessEvent */
+/** @typedef {{ signIns: SignIn[], events?: AccessEvent[] }} Attempts */
+
+const WEEK = 7 * 24 * 3_600_000;
+const LATEST = 10;
+const KINDS = ["KIND_SIGN_IN", "KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED"];
+
+/** @type {import("./report-rows.js").Column<SignIn>[]} */
+const COLUMNS = [
+  { head: "Since", kind: "time", cell: ({ createTime }) => createTime ? clock(createTime) : "–" },
+  { head: "From", cell: ({ clientAddress }) => bdi(clientAddress || "–") },
+  { head: "By", cell: ({ method }) => plain(method, "METHOD_").replaceAll("-", " ") },
+  { head: "Gateway", cell: ({ gateway }) => bdi(gateway || "–") }
+];
+
+/**
+ * @param {string} user
+ * @returns {Promise<Attempts>}
+ */
+export async function readSignIns(user) {
+  const filter = { user, kinds: KINDS, startTime: new Date(now() - WEEK).toISOString() };
+  const [{ signIns }, recorded] = await Promise.all([
+    ask("SignInService/ListSignIns", { user, pageSize: LATEST }),
+    may("ReportService/ListAccessEvents")
+      ? ask("ReportService/ListAccessEvents", { filter, newestFirst: true, pageSize: LATEST }).catch(withoutRecord)
+      : undefined
+  ]);
+  return { signIns, events: recorded?.events };
+}
+
+/**
+ * A site below feature level 4 has no access record, and the rest of the page is still of use.
+ * @param {{ code: string }} failure
+ */
+function withoutRecord(failure) {
+  if (failure.code !== "failed_precondition" && failure.code !== "unimplemented") {
+    throw failure;
+  }
+}
+
+/**
+ * @param {Attempts} attempts
+ * @param {string} user
+ */
+export function signInCard({ signIns, events }, user) {
+  const columns = EVENT_COLUMNS.filter(({ head }) => head !== "User" && head !== "Host");
+  return card("Sign-ins",
+    signIns.length > 0
+      ? table("Current sign-ins", COLUMNS, signIns, (/** @type {SignIn} */ one) => `${signIns.indexOf(one)}`)
+      : remark("Not signed in at a portal."),
+    element("h3", null, "Attempts of the last 7 days"),
+    events?.length
+      ? table("Attempts", columns, events, (/** @type {AccessEvent} */ { position }) => position)
+      : remark(events ? "None." : "To see them you need the role reporter, on a site with an access record."),
+    actions(offer("Unlock", unlock(user)), signIns.length > 0 && offer("Sign out", signOut(user))));
+}
+
+/** @param {string} user */
+export function unlock(user) {
+  return {
+    title: `Unlock ${isolated(user)}`, verb: "Unlock", method: "SignInAttemptService/UnlockSignIn",
+    about: "Lets the user try again after too many wrong passwords. It does not unlock an account in your directory.",
+    request: () => ({ user }),
+    command: () => ["sign-in", "unlock", "--", user]
+  };
+}
+
+/** @param {string} user */
+export function signOut(user) {
+  return {
+    title: `Sign out ${isolated(user)}`, verb: "Sign out", method: "SignInService/SignOutUser", isGrave: true,
+    about: "Ends all sign-ins, and disconnects the user's tabs. Sessions keep running.",
+    request: () => ({ user }),
+    command: () => ["sign-out", "--yes", "--", user]
+  };
+}

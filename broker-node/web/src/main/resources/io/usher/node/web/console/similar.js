@@ -1,0 +1,40 @@
+// Users and hosts whose names have the search text in them.
+import { link } from "./address.js";
+import { ask } from "./api.js";
+import { bdi, card, element, remark, table } from "./dom.js";
+import { id } from "./words.js";
+
+/** @typedef {{ name: string, kind: string, find: string }} Match */
+
+const MOST = 20;
+const MAX_HOST_ID = 63;
+
+/**
+ * @param {string} sought
+ * @returns {Promise<Match[]>}
+ */
+export async function readSimilar(sought) {
+  const text = sought.toLowerCase();
+  const [{ sessions }, { signIns }, { hosts }] = await Promise.all([
+    ask("SessionService/ListSessions", { userContains: text, pageSize: 100 }),
+    ask("SignInService/ListSignIns", { userContains: text, pageSize: 100 }),
+    text.length > MAX_HOST_ID ? { hosts: [] } : ask("HostService/ListHosts", { idContains: text, pageSize: MOST + 1 })
+  ]);
+  const users = [...new Set([...sessions, ...signIns].map(({ user }) => String(user)))].sort();
+  return [
+    ...users.map((name) => ({ name, kind: "user", find: name })),
+    ...hosts.map((/** @type {{ name: string }} */ { name }) => ({ name: id(name), kind: "host", find: name }))
+  ].filter(({ name }) => name !== text && name.includes(text));
+}
+
+/** @param {Match[]} matches */
+export function similarCard(matches) {
+  /** @type {import("./report-rows.js").Column<Match>[]} */
+  const columns = [
+    { head: "Name", cell: ({ name, find }) => element("a", { href: link({ find }) }, bdi(name)) },
+    { head: "Kind", cell: ({ kind }) => kind }
+  ];
+  return matches.length > 0 && card("Similar names",
+    table("Similar names", columns, matches.slice(0, MOST), (/** @type {Match} */ { kind, name }) => kind + name),
+    matches.length > MOST && remark("There are more. Type more of the name."));
+}

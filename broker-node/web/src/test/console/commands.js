@@ -1,0 +1,97 @@
+// Fills in every form of the console for the site in site.json, and writes down the calls and the commands that it
+// shows for them. ConsoleCommandsTest carries out both.
+import assert from "node:assert/strict";
+import { webcrypto } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { cancelWait, disconnect, end, logOff, logOffHost, message, reset, restart } from "./assist.js";
+import { undo } from "./audit.js";
+import { promote } from "./brokers.js";
+import { CALLS, ROLES } from "./contract.js";
+import { drain, newPool, open, removeHost } from "./drain.js";
+import { defaults } from "./fields.js";
+import { addMachine, revoke } from "./join.js";
+import { dropRule, setRule } from "./notify.js";
+import { dropSchedule, plan } from "./plan.js";
+import { edit, publish, withdraw } from "./publish.js";
+import { grantRole, revokeRole } from "./roles.js";
+import { commandLine } from "./shell.js";
+import { signOut, unlock } from "./sign-ins.js";
+
+globalThis.crypto ??= webcrypto;
+process.env.TZ = "Europe/Berlin";
+
+const AWKWARD = `-it's "5 o'clock"; $(echo no) \`echo no\` $HOME \\ * ~ !! #1 a=b, grüße`;
+
+const { header, sessions, resources, queueEntries } = Object.assign({}, ...JSON.parse(readFileSync("site.json")));
+const of = (user) => sessions.find((session) => session.user === user);
+const resource = (id) => resources.find(({ name }) => name === `resources/${id}`);
+const next = (changes) => `${Number(header.revision) + changes}-0`;
+
+const pools = [{ name: "pools/office", minOpenHosts: 1 }, { name: "pools/lab", minOpenHosts: 0 }];
+const site = { pools, folders: [{ name: "folders/writing" }], rules: [] };
+const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "", above: 90, holdTime: 300 };
+
+// One white pixel.
+const png = Buffer.from(
+  "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg==", "base64");
+const file = { name: "my logo.png", size: png.length, arrayBuffer: async () => png };
+writeFileSync(file.name, png);
+
+const FORMS = [
+  [addMachine("host", pools), { pool: "lab", uses: "3" }],
+  [newPool(), { id: "kiosk" }],
+  [undo({ position: next(2), command: "CreatePool", changes: [] })],
+  [revoke({ name: `joinTokens/${next(1)}` })],
+  [addMachine("host"), { pool: "first" }],
+  [addMachine("gateway")],
+  [addMachine("broker"), { uses: "2" }],
+  [newPool(), { id: "cad", description: AWKWARD, method: "BALANCING_METHOD_DEPTH_FIRST", seats: "4" }],
+  [message({ session: of("alice").name, user: "alice" }), { title: "@title", text: AWKWARD }],
+  [message({ host: "hosts/h1" }), { text: "'" }],
+  [message({ pool: "pools/office" }), { text: "=ls" }],
+  [cancelWait(queueEntries[0])],
+  [disconnect(of("alice"))],
+  [logOff(of("bob"))],
+  [reset(of("dave"))],
+  [end(of("carol"))],
+  [logOffHost({ name: "hosts/h1" })],
+  [drain("hosts/h1", pools[0])],
+  [drain("hosts/h2", pools[0]), { untilRestart: true, below: true }],
+  [open("hosts/h1")],
+  [drain("pools/lab", pools[1]), { untilRestart: true }],
+  [drain("pools/office", pools[0]), { below: true }],
+  [open("pools/office")],
+  [restart({ name: "hosts/h2" })],
+  [removeHost({ name: "hosts/l2" })],
+  [publish(site), { id: "pictured", icon: "file", file }],
+  [publish(site), { id: "plain", icon: "mail", commandLine: "typed, and then the kind was changed" }],
+  [publish(site), {
+    id: "sheets", kind: "KIND_APPLICATION", commandLine: AWKWARD, displayName: AWKWARD, spare: "pools/lab",
+    folder: "folders/writing", groups: "staff\n cn=sales team,ou=bremen \n"
+  }],
+  [edit(resource("writer"), site), { state: "STATE_MAINTENANCE", maintenanceMessage: AWKWARD, groups: "authors" }],
+  [edit(resource("locked"), site), { displayName: "", folder: "", groups: "", pool: "pools/lab", icon: "" }],
+  [withdraw(resource("render"))],
+  [plan(pools), { id: "once", moment: "2026-07-01T22:30", work: "restart", text: `a: ${AWKWARD}`, below: true }],
+  [plan(pools), { id: "monthly", pool: "pools/lab", repeat: "6#1", time: "03:05", work: "log-off", below: true }],
+  [plan(pools), { id: "daily", repeat: "*" }],
+  [dropSchedule({ name: "schedules/night" })],
+  [setRule(site), { id: "full" }],
+  [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", minutes: "0", pool: "pools/lab" }],
+  [dropRule(rule)],
+  [grantRole(), { identity: "group:help desk" }],
+  [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
+  [unlock("-alice")],
+  [signOut("-alice")],
+  [promote("b2")]
+];
+
+const cases = [];
+for (const [change, typed] of FORMS) {
+  const values = { ...defaults(change.fields?.filter(Boolean) ?? []), ...typed };
+  const request = await change.request(values);
+  cases.push({ method: change.method, request, command: commandLine(change.command(values)) });
+}
+assert.deepEqual(new Set(cases.map(({ method }) => method)),
+  new Set(Object.keys(ROLES).filter((method) => !CALLS[method])), "every change of the console has a case");
+writeFileSync("cases.json", JSON.stringify(cases));

@@ -1,0 +1,126 @@
+// The second factor in the pages of the portal, with oathtool as the authenticator app: part of PortalPagesIT.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { picture, signIn, site, step, usher, visit } from "./portal-steps.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+/** @typedef {import("playwright-core").Browser} Browser */
+
+// Passkeys need a name, not an address.
+const portal = `http://localhost:${site.port}/`;
+
+/** @type {(secret: string, when?: string) => string} */
+const code = (secret, when = "now") =>
+  execFileSync("oathtool", ["--totp", "--base32", `--now=${when}`, secret], { encoding: "utf8" }).trim();
+
+/** @type {(page: Page, text: string) => Promise<void>} */
+async function enter(page, text) {
+  await page.getByLabel("Six-digit code").fill(text);
+  await page.keyboard.press("Enter");
+}
+
+/** @type {(page: Page, name: string, body?: object) => Promise<string | undefined>} */
+const refusal = (page, name, body = {}) => page.evaluate(async ([path, json]) => (await (await fetch(
+  path, { method: "POST", headers: { "content-type": "application/json" }, body: json })).json()).code,
+[name, JSON.stringify(body)]);
+
+/** @type {(page: Page) => Promise<void>} */
+const seesTiles = (page) => page.getByRole("link", { name: "Ledger" }).waitFor();
+
+/** @type {(page: Page) => Promise<void>} */
+async function signInAgain(page) {
+  await page.getByRole("button", { name: "Sign out" }).click();
+  await signIn(page, "carol", site.password);
+  await page.getByRole("heading", { name: "Confirm that it’s you" }).waitFor();
+}
+
+/**
+ * Enrolls the app by its QR code.
+ * @param {Page} page
+ * @returns {Promise<{secret: string, used: string}>}
+ */
+async function enrollApp(page) {
+  await page.getByRole("button", { name: "Use an authenticator app" }).click();
+  await page.locator("#qr").waitFor();
+  await picture(page, "portal-factor-app");
+  const uri = execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", join(site.pictures, "portal-factor-app.png")]);
+  const secret = new URL(uri.toString()).searchParams.get("secret") ?? "";
+  assert.equal((await page.locator("#secret").innerText()).replaceAll(" ", ""), secret);
+  const used = code(secret);
+  await enter(page, used);
+  await seesTiles(page);
+  return { secret, used };
+}
+
+/** @type {(page: Page) => Promise<void>} */
+async function appAndPasskey(page) {
+  let app = { secret: "", used: "" };
+  await step("her password alone opens nothing, and she enrolls an app at first use", async () => {
+    await signIn(page, "carol", site.password);
+    await page.getByRole("heading", { name: "Protect your account" }).waitFor();
+    await picture(page, "portal-factor-choice");
+    assert.equal(await refusal(page, "/api/launch", { resource: "desktop" }), "unauthenticated");
+    assert.equal(await refusal(page, "/console/usher.v1.RoleService/GetCaller"), "unauthenticated");
+    app = await enrollApp(page);
+    assert.equal(await refusal(page, "/api/rdp-file", { resource: "desktop" }), undefined);
+  });
+  await step("a code works once, and the next one lets her add a passkey", async () => {
+    await signInAgain(page);
+    await enter(page, app.used);
+    await page.getByRole("alert").getByText("This code is incorrect").waitFor();
+    await page.getByLabel("Add another").check();
+    await enter(page, code(app.secret, "30 seconds"));
+    await page.getByRole("button", { name: "Create a passkey" }).click();
+    await seesTiles(page);
+  });
+  await step("the passkey signs her in, and its answer does not work again", async () => {
+    await signInAgain(page);
+    await picture(page, "portal-factor-verify");
+    const sent = page.waitForRequest("**/api/factor/verify");
+    await page.getByRole("button", { name: "Use your passkey" }).click();
+    const answer = (await sent).postDataJSON();
+    await seesTiles(page);
+    assert.equal(await refusal(page, "/api/factor/verify", answer), "wrong_passkey");
+    await signInAgain(page);
+    await refusal(page, "/api/factor/challenge", { purpose: "verify-passkey" });
+    assert.equal(await refusal(page, "/api/factor/verify", answer), "wrong_passkey");
+  });
+}
+
+/**
+ * @param {Browser} browser
+ * @param {Page} earlier signed in before a second factor was required
+ */
+export async function secondFactor(browser, earlier) {
+  await step("requiring a second factor ends the sign-ins without one", async () => {
+    usher("security", "update", "--second-factor=required", "--second-factor-claims=amr=mfa");
+    assert.equal(await refusal(earlier, "/api/tiles"), "unauthenticated");
+  });
+  const page = await visit(browser, portal);
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("WebAuthn.enable");
+  await devtools.send("WebAuthn.addVirtualAuthenticator", { options: { protocol: "ctap2", transport: "usb" } });
+  await appAndPasskey(page);
+  await step("after a reset she enrolls only with the help desk's link", async () => {
+    const { link } = usher("second-factor", "reset", "carol", "--yes", `--url=${portal}`);
+    await page.goto(portal);
+    await signIn(page, "carol", site.password);
+    await page.getByText("Ask your help desk for a link").waitFor();
+    await page.goto(link);
+    await signIn(page, "carol", site.password);
+    await page.getByRole("button", { name: "Create a passkey" }).click();
+    await seesTiles(page);
+  });
+  await step("the provider's second factor counts where its token says so", async () => {
+    for (const [user, heading] of [["bob", "Your workspace"], ["dora", "Confirm that it’s you"]]) {
+      const other = await visit(browser, `http://127.0.0.1:${site.port}/`);
+      await other.locator("#provider").click();
+      await other.locator("#username").fill(user);
+      await other.locator("#password").fill(site.password);
+      await other.locator("#sign-in").click();
+      await other.getByRole("heading", { name: heading }).waitFor();
+    }
+  });
+  assert.deepEqual(page.faults, []);
+}
