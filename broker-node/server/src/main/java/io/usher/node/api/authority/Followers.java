@@ -29,13 +29,15 @@ import java.util.function.Supplier;
 /** Tells hosts, gateways and people what a rotation needs of them. Thread-safe. */
 final class Followers {
 
-    /** Every host asks every few seconds, so the files are not read for each. */
+    /** Every host asks every few seconds, so the certificates are not parsed for each. */
     private static final long FILES_KEPT_MILLIS = 1_000;
 
+    private final TlsDirectory directory;
     private final Supplier<TrustedAuthorities> files;
     private final ClockCheck clocks;
 
     Followers(TlsDirectory directory, ClockCheck clocks) {
+        this.directory = directory;
         this.clocks = clocks;
         files = Suppliers.memoizeWithExpiration(
                 () -> TrustedAuthorities.in(directory), FILES_KEPT_MILLIS, TimeUnit.MILLISECONDS);
@@ -63,6 +65,8 @@ final class Followers {
 
     CompletionStage<FollowRotationResponse> follow(Call call, FollowRotationRequest request) {
         TrustedAuthorities trusted = files.get();
+        // Never cached: a command asks only once after the end of a rotation, and must not keep the old CA.
+        String authorities = TrustedAuthorities.text(directory);
         Optional<ShownHolder> caller =
                 VerifiedCertificate.current().filter(trusted::haveIssued).flatMap(ShownHolder::of);
         if (request.hasClockTime() && Timestamps.isValid(request.getClockTime())) {
@@ -84,7 +88,7 @@ final class Followers {
             boolean hasNew = issuesFromNew && request.getAuthoritySha256().equals(trusted.issuerSha256());
             FollowRotationResponse response = FollowRotationResponse.newBuilder()
                     .setHeader(call.header(found))
-                    .setAuthority(issuesFromNew ? trusted.text() : "")
+                    .setAuthority(issuesFromNew ? authorities : "")
                     // A renewal records the key, without which the next rotation would lock the caller out.
                     .setRenew(isRotating ? caller.isPresent() && issuesFromNew && !hasNew : standing.isUnrecorded())
                     .setRotating(isRotating)

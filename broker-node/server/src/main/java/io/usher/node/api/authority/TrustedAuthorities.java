@@ -15,11 +15,10 @@ import java.util.List;
 /**
  * What the directory of a broker says at one moment.
  *
- * @param text the file of the CAs that clients have to trust
  * @param issuerSha256 the CA that issues their certificates; empty while the broker has no keys
  */
 record TrustedAuthorities(
-        String text, List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
+        List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
 
     static TrustedAuthorities in(TlsDirectory directory) {
         try {
@@ -28,10 +27,18 @@ record TrustedAuthorities(
                     .map(authority -> Succession.sha256(authority.certificate(Purpose.CLIENT)))
                     .orElse("");
             return new TrustedAuthorities(
-                    Files.readString(directory.authority(), StandardCharsets.ISO_8859_1),
                     AuthorityBundle.read(directory.authority()).own(),
                     AuthorityBundle.read(directory.brokersAuthority()).own(),
                     issuer);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the site's CA cannot be read", e);
+        }
+    }
+
+    /** Reads the file of the CAs that clients have to trust. */
+    static String text(TlsDirectory directory) {
+        try {
+            return Files.readString(directory.authority(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw new UncheckedIOException("the site's CA cannot be read", e);
         }
