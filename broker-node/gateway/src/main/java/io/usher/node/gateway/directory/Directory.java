@@ -82,7 +82,7 @@ public final class Directory implements AutoCloseable {
      * @throws DirectoryException if no server responds, or the user has more groups than brokers accept
      */
     public Optional<Person> check(String user, String password, String newPassword, Consumer<String> found)
-            throws DirectoryException {
+            throws DirectoryException, ExpiredPasswordException {
         // LDAP treats a bind with an empty password as an anonymous bind, which succeeds.
         if (!isTypable(password) || !isTypable(user) || withoutDomain(user).isEmpty()) {
             return Optional.empty();
@@ -91,7 +91,7 @@ public final class Directory implements AutoCloseable {
     }
 
     /** The same without a new password, and without the name of an account whose password is wrong. */
-    public Optional<Person> check(String user, String password) throws DirectoryException {
+    public Optional<Person> check(String user, String password) throws DirectoryException, ExpiredPasswordException {
         return check(user, password, "", account -> {});
     }
 
@@ -116,10 +116,10 @@ public final class Directory implements AutoCloseable {
 
     /** What is asked of one server. */
     private interface Question {
-        Optional<Person> ask(ServerConnection server) throws LDAPException, DirectoryException;
+        Optional<Person> ask(ServerConnection server) throws LDAPException, DirectoryException, ExpiredPasswordException;
     }
 
-    private Optional<Person> ask(Question question) throws DirectoryException {
+    private Optional<Person> ask(Question question) throws DirectoryException, ExpiredPasswordException {
         List<String> failures = new ArrayList<>();
         int start = first;
         for (int i = 0; i < settings.servers().size() && !isClosed; i++) {
@@ -149,7 +149,7 @@ public final class Directory implements AutoCloseable {
         return !text.isEmpty() && text.length() <= MAX_TYPED && text.indexOf('\0') < 0;
     }
 
-    private Optional<Person> ask(URI server, Question question) throws LDAPException, DirectoryException {
+    private Optional<Person> ask(URI server, Question question) throws LDAPException, DirectoryException, ExpiredPasswordException {
         ServerConnection connection = new ServerConnection(server, tls, time);
         open.add(connection);
         try (connection) {

@@ -1,14 +1,14 @@
 package io.usher.node.gateway.directory;
 
 /** The password is right, but has to be changed first. */
-public final class ExpiredPasswordException extends DirectoryException {
+public final class ExpiredPasswordException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final boolean isChangeable;
     private final String refusal;
 
     private ExpiredPasswordException(boolean isChangeable, String refusal) {
-        super("the password has expired");
+        super("the password has expired", null, false, false);
         this.isChangeable = isChangeable;
         this.refusal = refusal;
     }

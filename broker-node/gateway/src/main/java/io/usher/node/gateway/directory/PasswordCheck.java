@@ -33,7 +33,7 @@ final class PasswordCheck {
 
     /** @param newPassword replaces the password if that is right and has expired; empty for none */
     Optional<Person> run(String password, String newPassword, Consumer<String> account)
-            throws LDAPException, DirectoryException {
+            throws LDAPException, DirectoryException, ExpiredPasswordException {
         Optional<String> direct = settings.access() instanceof DirectBind bind
                 ? Optional.of(bindName(bind.template()))
                 : Optional.empty();
@@ -84,14 +84,14 @@ final class PasswordCheck {
 
     /** Active Directory may resolve a name to a different account than the search found, so bind by the entry's DN. */
     private boolean isPasswordOf(Entry entry, Optional<String> bound, String password, String newPassword)
-            throws LDAPException, DirectoryException {
+            throws LDAPException, DirectoryException, ExpiredPasswordException {
         boolean isBound = bound.isPresent() && DN.isValidDN(bound.get()) && DN.equals(bound.get(), entry.getDN());
         return isBound || bind(entry.getDN(), password, newPassword).isPresent();
     }
 
     /** Returns the password that the account has afterwards; empty if the given one is wrong. */
     private Optional<String> bind(String name, String password, String newPassword)
-            throws LDAPException, DirectoryException {
+            throws LDAPException, DirectoryException, ExpiredPasswordException {
         BindOutcome outcome = server.bind(name, password);
         if (outcome == BindOutcome.ACCEPTED && !newPassword.isEmpty()) {
             throw ExpiredPasswordException.changeable("The current password has not expired.");
