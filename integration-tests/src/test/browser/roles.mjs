@@ -43,7 +43,7 @@ await withBrowser(async (browser) => {
   await alice.goto(`${address}#view=roles`);
   await alice.reload();
   await alice.getByRole("button", { name: "Grant a role" }).click();
-  await alice.getByLabel("Identity").fill("cn:olga");
+  await alice.getByRole("textbox", { name: "Identity" }).fill("cn:olga");
   await alice.getByRole("button", { name: "Grant", exact: true }).click();
   await alice.getByRole("button", { name: /^Revoke auditor from .cn:olga/ }).click();
   await alice.getByRole("button", { name: "Revoke", exact: true }).click();

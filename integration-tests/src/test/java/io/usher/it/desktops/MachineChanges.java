@@ -106,7 +106,7 @@ record MachineChanges(DesktopLab lab, LabServer host, LabUser user) {
     void theSiteComesBackFromItsBackup(LabServer spare, String address) throws Exception {
         lab.changeAddress(spare, address);
 
-        assertThat(spare.type("usher site restore --timeout 90s" + BACKUP)).contains("Site bremen is restored");
+        assertThat(spare.type("usher site restore" + BACKUP)).contains("Site bremen is restored");
 
         awaitLog(spare, "usher-broker", "host " + host.name() + " registered");
         reconnect();
