@@ -150,6 +150,9 @@ async function staff(browser, carol) {
     await page.getByRole("table", { name: "Current sign-ins" }).getByText("directory").first().waitFor();
     await page.getByRole("table", { name: "Attempts" }).getByText("sign-in", { exact: true }).first().waitFor();
     await inThreeWidths(page, "console-person");
+    for (const method of ["SignInAttemptService/UnlockSignIn", "SignInService/SignOutUser"]) {
+      assert.ok((await consoleCall(page, method, { user: "bob" })).header, method);
+    }
   });
 }
 

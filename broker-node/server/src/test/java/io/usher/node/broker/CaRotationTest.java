@@ -101,6 +101,9 @@ class CaRotationTest {
             host.follow();
 
             await().atMost(TIMEOUT).until(() -> alice.followAndLook().getPhase() == Phase.PHASE_DONE);
+            assertThat(AuthorityBundle.read(alice.files().authority()).own())
+                    .as("a command does not ask again")
+                    .hasSize(1);
             host.ask();
             await().atMost(TIMEOUT).until(() -> {
                 host.follow();

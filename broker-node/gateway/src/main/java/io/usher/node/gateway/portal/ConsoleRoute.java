@@ -27,6 +27,8 @@ import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.SignInAttemptServiceGrpc;
+import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import io.vertx.core.Future;
@@ -50,7 +52,10 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                     Stream.of(
                             EnrollmentServiceGrpc.getCreateJoinTokenMethod(),
                             EnrollmentServiceGrpc.getListJoinTokensMethod(),
-                            EnrollmentServiceGrpc.getRevokeJoinTokenMethod()),
+                            EnrollmentServiceGrpc.getRevokeJoinTokenMethod(),
+                            SignInAttemptServiceGrpc.getUnlockSignInMethod(),
+                            SignInServiceGrpc.getListSignInsMethod(),
+                            SignInServiceGrpc.getSignOutUserMethod()),
                     Stream.of(
                                     ActionServiceGrpc.getServiceDescriptor(),
                                     ApplicationServiceGrpc.getServiceDescriptor(),
