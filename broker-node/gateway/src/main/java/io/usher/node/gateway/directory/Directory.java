@@ -116,7 +116,8 @@ public final class Directory implements AutoCloseable {
 
     /** What is asked of one server. */
     private interface Question {
-        Optional<Person> ask(ServerConnection server) throws LDAPException, DirectoryException, ExpiredPasswordException;
+        Optional<Person> ask(ServerConnection server)
+                throws LDAPException, DirectoryException, ExpiredPasswordException;
     }
 
     private Optional<Person> ask(Question question) throws DirectoryException, ExpiredPasswordException {
@@ -149,7 +150,8 @@ public final class Directory implements AutoCloseable {
         return !text.isEmpty() && text.length() <= MAX_TYPED && text.indexOf('\0') < 0;
     }
 
-    private Optional<Person> ask(URI server, Question question) throws LDAPException, DirectoryException, ExpiredPasswordException {
+    private Optional<Person> ask(URI server, Question question)
+            throws LDAPException, DirectoryException, ExpiredPasswordException {
         ServerConnection connection = new ServerConnection(server, tls, time);
         open.add(connection);
         try (connection) {

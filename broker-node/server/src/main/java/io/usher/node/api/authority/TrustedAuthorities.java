@@ -17,8 +17,7 @@ import java.util.List;
  *
  * @param issuerSha256 the CA that issues their certificates; empty while the broker has no keys
  */
-record TrustedAuthorities(
-        List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
+record TrustedAuthorities(List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
 
     static TrustedAuthorities in(TlsDirectory directory) {
         try {
