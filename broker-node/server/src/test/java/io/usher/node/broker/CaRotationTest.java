@@ -109,7 +109,18 @@ class CaRotationTest {
                 host.follow();
                 return AuthorityBundle.read(host.files().authority()).own().size() == 1;
             });
+            handsOutAChangedFileAtOnce(broker.own().authority(), host);
         }
+    }
+
+    private static void handsOutAChangedFileAtOnce(Path authority, Client client) throws IOException {
+        client.ask();
+        String changed = Files.readString(authority) + "\n";
+
+        PemFiles.replace(authority, changed);
+
+        FollowRotationRequest request = FollowRotationRequest.getDefaultInstance();
+        assertThat(client.stub().followRotation(request).getAuthority()).isEqualTo(changed);
     }
 
     /** What somebody makes who has both the old CA's key and that of a host. */
