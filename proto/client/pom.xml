@@ -15,6 +15,11 @@
   <name>Usher client</name>
   <description>A Java client for the API: retries under one request id, other brokers and resumed watches.</description>
 
+  <properties>
+    <!-- Tests stop a server and go on calling its port, which a server in a second test process could be given. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.usher</groupId>
