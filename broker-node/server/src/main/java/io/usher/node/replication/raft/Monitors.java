@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class Monitors {
 
     private static final Duration READ_TIME = Duration.ofSeconds(1);
+    private static final Duration PROMOTION_TICK = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Monitors.class);
 
@@ -92,6 +93,7 @@ final class Monitors {
         threads.repeat(new DiskWatch(node::logProgress, parts.remedy())::tick, DiskWatch.TICK);
         threads.repeatSelfPaced(new CommitWatch(node.commitLog())::tick);
         threads.repeat(watchdog()::tick, Watchdog.TICK);
+        threads.repeat(node::unblockPromotion, PROMOTION_TICK);
         threads.repeat(durable::tick, DurableMarkUpdater.TICK);
         threads.repeat(divergence::tick, DivergenceCheck.TICK);
         peerConnections.begin(threads);

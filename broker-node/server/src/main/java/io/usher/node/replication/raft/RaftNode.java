@@ -37,15 +37,19 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.CaughtUpListeners;
+import org.apache.ratis.server.impl.ListenerPromotion;
 import org.apache.ratis.server.impl.TrailingEntry;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Ratis server of this broker, from start to close. */
 final class RaftNode implements AutoCloseable {
 
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     private final AtomicLong lastCall = new AtomicLong();
     private final RaftServer server;
@@ -244,6 +248,15 @@ final class RaftNode implements AutoCloseable {
         return isSettled
                 && group.getPeer(server.getId(), RaftPeerRole.LISTENER) != null
                 && !division.getInfo().isListener();
+    }
+
+    /** Lets a standby continue that Ratis has deadlocked while it got its vote. */
+    void unblockPromotion() {
+        try {
+            ListenerPromotion.unblock(division());
+        } catch (IOException e) {
+            LOG.debug("replication has ended", e);
+        }
     }
 
     private static List<RaftPeer> raftPeers(List<Peer> peers) {
