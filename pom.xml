@@ -940,10 +940,6 @@
                   <configuration>
                     <groups>desktops</groups>
                     <excludedGroups>benchmark</excludedGroups>
-                    <environmentVariables>
-                      <!-- Agents and gateways run too briefly for the optimizing compiler to pay off. -->
-                      <USHER_JAVA_OPTS>-XX:TieredStopAtLevel=1</USHER_JAVA_OPTS>
-                    </environmentVariables>
                     <forkCount>2</forkCount>
                     <runOrder>alphabetical</runOrder>
                     <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>

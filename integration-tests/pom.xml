@@ -176,7 +176,7 @@
     <profile>
       <!--
         The full run starts hundreds of brokers, so it pays to give them a class archive with the broker's classes.
-        Tests that start bin/usher keep the archive that users have.
+        Commands and installed packages keep the archive that users have.
       -->
       <id>broker-archive</id>
       <build>
@@ -191,8 +191,10 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${project.basedir}/../broker-node/target/usher/lib/archive-classes</executable>
+                  <executable>${project.basedir}/src/test/archive-test-classes</executable>
                   <arguments>
+                    <argument>${project.basedir}/../broker-node/target/usher</argument>
+                    <argument>${project.build.directory}/tools/lib/usher-tools.jar</argument>
                     <argument>${project.basedir}/../broker-node/target/broker.classlist</argument>
                     <argument>${project.build.directory}/broker.jsa</argument>
                   </arguments>
@@ -209,6 +211,10 @@
               <systemPropertyVariables>
                 <usher.archive>${project.build.directory}/broker.jsa</usher.archive>
               </systemPropertyVariables>
+              <environmentVariables>
+                <!-- Agents and gateways run too briefly for the optimizing compiler to pay off. -->
+                <USHER_JAVA_OPTS>-XX:TieredStopAtLevel=1</USHER_JAVA_OPTS>
+              </environmentVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -61,8 +61,7 @@ class MembershipIT {
         people.add(b3.endpoint());
         ServerProcess b4 = cluster.startJoiningBroker("b4", b3);
         ServerProcess b5 = cluster.startJoiningBroker("b5", b2);
-        awaitStandby(cluster, b4);
-        awaitStandby(cluster, b5);
+        people.slowDownDuring(() -> List.of(b4, b5).forEach(joiner -> awaitStandby(cluster, joiner)));
         membership.add(b3, b4);
         membership.add(b4, b5);
         awaitWork(people);

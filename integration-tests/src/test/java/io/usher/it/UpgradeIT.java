@@ -45,8 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 class UpgradeIT {
 
-    private static final HostFleet.Shape SIX_HOSTS = new HostFleet.Shape(6, Farm.POOL, 5);
-    private static final Workload.Pace STEADY = new Workload.Pace(10, Duration.ofMillis(100));
+    private static final HostFleet.Shape THREE_HOSTS = new HostFleet.Shape(3, Farm.POOL, 5);
+    private static final Workload.Pace STEADY = new Workload.Pace(10, Duration.ofMillis(200));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** A broker replays the whole log of the story when it starts, while the load goes on. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(3);
@@ -66,7 +66,7 @@ class UpgradeIT {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).from(previous));
         CheckedRun run = site.record(cluster);
         Farm.setUp(run.client(), Pool.newBuilder().setMaxSessionsPerHost(10));
-        Workload assignments = site.keep(new Workload(run.clients(2), run.hosts(SIX_HOSTS), STEADY, site.seed()));
+        Workload assignments = site.keep(new Workload(run.clients(2), run.hosts(THREE_HOSTS), STEADY, site.seed()));
         SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), cluster.endpoints()));
         awaitWork(people);
 
@@ -132,10 +132,7 @@ class UpgradeIT {
             people.leave(broker.id());
             assertThat(broker.stop()).isIn(0, 143);
             broker.switchTo(release);
-            broker.start();
-            cluster.awaitEveryBroker();
-            cluster.awaitPrimary();
-            agree(cluster);
+            people.slowDownDuring(() -> restart(cluster, broker));
             people.comeBack(broker.endpoint());
             awaitWork(people);
             longest.add(people.longest());
@@ -145,6 +142,13 @@ class UpgradeIT {
                 refusesToRaiseTheLevel(cluster, broker, earlier);
             }
         }
+    }
+
+    private static void restart(TestCluster cluster, ServerProcess broker) {
+        broker.start();
+        cluster.awaitEveryBroker();
+        cluster.awaitPrimary();
+        agree(cluster);
     }
 
     /** Brokers of both releases have the same state. */

@@ -26,8 +26,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class SteadyCalls implements AutoCloseable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    /** Far shorter than a change of primary, and long enough to leave the processors to a broker that starts. */
+    /** Far shorter than a change of primary. */
     private static final Duration PAUSE = Duration.ofMillis(30);
+
+    private static final Duration LONG_PAUSE = Duration.ofMillis(500);
 
     private static final AtomicInteger CLIENTS = new AtomicInteger();
 
@@ -38,6 +40,7 @@ public final class SteadyCalls implements AutoCloseable {
     private final AtomicLong longestWrite = new AtomicLong();
     private final AtomicLong longestRead = new AtomicLong();
     private final Set<String> left = ConcurrentHashMap.newKeySet();
+    private volatile Duration pause = PAUSE;
     private volatile boolean stopped;
 
     /** Starts one client for each broker. */
@@ -70,6 +73,17 @@ public final class SteadyCalls implements AutoCloseable {
         add(broker);
     }
 
+    /** Calls less often during a step that needs the processors and changes no roles, such as a broker's start. */
+    public void slowDownDuring(Runnable step) {
+        pause = LONG_PAUSE;
+        try {
+            step.run();
+        } finally {
+            pause = PAUSE;
+            threads.forEach(LockSupport::unpark);
+        }
+    }
+
     private void work(String broker, String prefix) {
         for (int round = 1; !stopped && !left.contains(broker); round++) {
             try {
@@ -77,7 +91,7 @@ public final class SteadyCalls implements AutoCloseable {
             } catch (StatusRuntimeException e) {
                 failures.add(broker + ": " + e.getStatus());
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

@@ -17,6 +17,10 @@ record Machine(String name, Path root, String address) {
     private static final int PARTLY_DONE = 9;
     private static final String USHER = System.getProperty("usher.home") + "/bin/usher";
     private static final String JDK = System.getProperty("usher.build.jdk");
+    private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2 -Xmx256m"
+            + Optional.ofNullable(System.getProperty("usher.archive"))
+                    .map(archive -> " -XX:SharedArchiveFile=" + archive)
+                    .orElse("");
 
     /** The exit code of a command, and its standard output and error together. */
     record Result(int exit, String output) {}
@@ -50,7 +54,7 @@ record Machine(String name, Path root, String address) {
 
     private String unit(String command, String service, String flags) {
         return "export JAVA_HOME='" + JDK + "' USHER_STORAGE_MINIMUM_FREE=64MiB"
-                + " USHER_JAVA_OPTS='-XX:TieredStopAtLevel=1 -Xmx256m'\n"
+                + " USHER_JAVA_OPTS='" + SERVICE_OPTIONS + "'\n"
                 + "exec '" + USHER + "' " + command + " --config '" + root + "/etc/usher/" + service + ".yaml'"
                 + flags + "\n";
     }
