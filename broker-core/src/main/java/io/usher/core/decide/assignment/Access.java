@@ -49,7 +49,7 @@ public record Access(
         return new Access(state, owner(resource, folders, state), message(resource, folders), findings);
     }
 
-    /** The effective state of a resource, whoever asks. */
+    /** The effective state of a resource, the same for every user. */
     public static ResourceState effectiveState(BrokerView view, Resource resource) {
         return state(resource, FolderPath.to(view, resource.settings().folder()).folders());
     }

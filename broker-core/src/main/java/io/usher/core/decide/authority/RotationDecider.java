@@ -81,7 +81,7 @@ public final class RotationDecider {
         if (present.isEmpty()) {
             return inAnotherPhase(command.completed());
         }
-        // Somebody may have joined since the primary looked. It tries again.
+        // A machine may have joined since the primary looked. It tries again.
         boolean waits = command.completed() == RotationPhase.CLIENTS
                 && !new Holders(view, context.now()).waiting().isEmpty();
         return waits ? Ruling.done() : next(present.get());

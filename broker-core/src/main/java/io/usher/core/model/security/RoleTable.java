@@ -59,7 +59,7 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boo
         return roles;
     }
 
-    /** The names by which a caller gets roles of people. Whoever has a join token chooses the name of a machine. */
+    /** The names by which a caller gets roles of people. The holder of a join token chooses a machine's name. */
     public Collection<String> personalNames(Collection<String> names) {
         return strict && UNITS_OF_MACHINES.stream().anyMatch(names::contains)
                 ? names.stream().filter(name -> !name.startsWith("cn:")).toList()

@@ -62,7 +62,7 @@ public final class AuthorityService extends AuthorityServiceGrpc.AuthorityServic
     }
 
     /**
-     * Whoever stole the old keys passes for a broker during a rotation, and must not get the new ones. Asked after the
+     * A thief of the old keys passes for a broker during a rotation, and must not get the new ones. Asked after the
      * keys were read, since a rotation may replace them in between.
      */
     private boolean mayHaveKeys(Optional<X509Certificate> caller) throws IOException {

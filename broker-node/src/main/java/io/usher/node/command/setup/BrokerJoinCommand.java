@@ -101,7 +101,7 @@ public final class BrokerJoinCommand extends JoinCommand {
     }
 
     private boolean hasAnotherGateway() {
-        return new WrittenConfiguration(folders().configuration(Service.GATEWAY), name(), "").isOfSomebodyElse();
+        return new WrittenConfiguration(folders().configuration(Service.GATEWAY), name(), "").isWrittenByOthers();
     }
 
     @Override

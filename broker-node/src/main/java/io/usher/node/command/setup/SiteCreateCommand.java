@@ -119,7 +119,7 @@ public final class SiteCreateCommand extends SetupCommand {
         }
     }
 
-    /** Whoever joins as a broker gets the keys of the site's CA. */
+    /** A machine that joins as a broker gets the keys of the site's CA. */
     private JoinToken.Builder forBrokers() {
         Instant end = surroundings().clock().instant().plus(Duration.ofHours(1));
         return of(Purpose.PURPOSE_BROKER).setMaxUses(2).setExpireTime(Timestamps.fromMillis(end.toEpochMilli()));

@@ -113,7 +113,7 @@ public final class WrittenConfiguration implements SetupStep {
     }
 
     /** Whether there is a file that did not come from this command. */
-    boolean isOfSomebodyElse() {
+    boolean isWrittenByOthers() {
         return Files.exists(file) && !read().startsWith(signature());
     }
 

@@ -84,13 +84,13 @@ record BrokersToAsk(
 
     /** A certificate or token from the options takes precedence over the login's. */
     private static Credentials with(SavedLogin login, Credentials given) {
-        boolean isSomebody =
+        boolean hasOwnIdentity =
                 given.certificate().isPresent() || given.tokenFile().isPresent();
         return new Credentials(
                 !login.servers().stream().allMatch(Address::isLoopback),
                 given.ca().or(login::authority),
-                isSomebody ? given.certificate() : login.certificate(),
-                isSomebody ? given.key() : login.key(),
+                hasOwnIdentity ? given.certificate() : login.certificate(),
+                hasOwnIdentity ? given.key() : login.key(),
                 given.tokenFile());
     }
 }

@@ -30,7 +30,8 @@ class ListenerPromotionTest {
             Peer standby = site.startJoiningBroker("b4");
             Replication broker = site.broker(standby.id());
             RaftServer.Division division = broker.division().orElseThrow();
-            AppendEntriesRequestProto promotion = promotion(division, RaftNode.raftPeer(TestSite.peers(1).get(0)));
+            AppendEntriesRequestProto promotion =
+                    promotion(division, RaftNode.raftPeer(TestSite.peers(1).get(0)));
 
             CompletableFuture<AppendEntriesReplyProto> reply;
             synchronized (division) {
