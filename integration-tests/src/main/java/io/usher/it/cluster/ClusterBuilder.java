@@ -20,15 +20,11 @@ public final class ClusterBuilder {
     private boolean ownDisks;
     private boolean ownClocks;
     /**
-     * For brokers that run for seconds: most results of the optimizing compiler would come too late, much code runs too
-     * rarely to be worth compiling, and large pages, which production brokers use as well, make the start faster.
+     * For brokers that run for seconds: most results of the optimizing compiler would come too late, and large pages,
+     * which production brokers use as well, make the start faster.
      */
-    private final List<String> jvmOptions = new ArrayList<>(List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:CompileThresholdScaling=2",
-            "-Xmx384m",
-            "-XX:+UseTransparentHugePages"));
+    private final List<String> jvmOptions = new ArrayList<>(
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:+UseTransparentHugePages"));
 
     private final Map<String, String> settings = new TreeMap<>();
 

@@ -17,7 +17,7 @@ record Machine(String name, Path root, String address) {
     private static final int PARTLY_DONE = 9;
     private static final String USHER = System.getProperty("usher.home") + "/bin/usher";
     private static final String JDK = System.getProperty("usher.build.jdk");
-    private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2 -Xmx256m"
+    private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1 -Xmx256m"
             + Optional.ofNullable(System.getProperty("usher.archive"))
                     .map(archive -> " -XX:SharedArchiveFile=" + archive)
                     .orElse("");
