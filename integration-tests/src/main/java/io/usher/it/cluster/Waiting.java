@@ -12,7 +12,7 @@ public final class Waiting {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** A question that starts a process or opens a connection must leave the processors to what is awaited. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(400);
 
     private Waiting() {}
 
@@ -33,7 +33,7 @@ public final class Waiting {
                 throw new IllegalStateException("gave up after " + limit + " waiting for: " + what);
             }
             long took = System.nanoTime() - asked;
-            LockSupport.parkNanos(Math.max(PAUSE.toNanos(), Math.min(2 * took, LONGEST_PAUSE.toNanos())));
+            LockSupport.parkNanos(Math.max(PAUSE.toNanos(), Math.min(5 * took, LONGEST_PAUSE.toNanos())));
         }
     }
 
