@@ -47,6 +47,7 @@ public sealed interface Command
                 RecordLead,
                 RecordSignInFailures,
                 RecordLogon,
+                RecordShadow,
                 RedeemJoinToken,
                 RedeemTicket,
                 RegisterBroker,

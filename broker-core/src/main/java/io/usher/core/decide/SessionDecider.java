@@ -5,6 +5,7 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.DisconnectSession;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
@@ -27,7 +28,8 @@ final class SessionDecider {
     static final CommandTable<SessionDecider> COMMANDS = CommandTable.of(SessionDecider::new)
             .on(DisconnectSession.class, SessionDecider::disconnect)
             .on(EndSession.class, SessionDecider::end)
-            .on(RecordLogon.class, SessionDecider::record);
+            .on(RecordLogon.class, (decider, command) -> decider.record(command.session()))
+            .on(RecordShadow.class, (decider, command) -> decider.record(command.session()));
 
     private final BrokerView view;
     private final CommandContext context;
@@ -61,8 +63,8 @@ final class SessionDecider {
                 : order(session.get(), ActionKind.LOG_OFF);
     }
 
-    private Ruling record(RecordLogon command) {
-        return live(command.session()).isPresent() ? Ruling.done() : notFound(command.session());
+    private Ruling record(SessionId session) {
+        return live(session).isPresent() ? Ruling.done() : notFound(session);
     }
 
     static Ruling illegal(Session session) {

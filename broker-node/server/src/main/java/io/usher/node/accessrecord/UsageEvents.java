@@ -6,6 +6,7 @@ import io.usher.core.Outcome;
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.Command;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.Refusal;
 import io.usher.core.event.Event;
@@ -38,6 +39,8 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
             refused(asked.wish(), refusal);
         } else if (command instanceof RecordLogon logon && !(outcome.reply() instanceof Refusal)) {
             before.session(logon.session()).ifPresent(session -> loggedOn(session, logon));
+        } else if (command instanceof RecordShadow shadow && !(outcome.reply() instanceof Refusal)) {
+            before.session(shadow.session()).ifPresent(session -> shadowed(session, shadow));
         }
         for (Event event : outcome.events()) {
             if (event instanceof SessionChanged changed) {
@@ -65,6 +68,14 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
                 new Who(session.user().value(), session.client().address(), "", logon.portal()),
                 what(session, resource),
                 logon.oneTimePassword() ? "one-time-password" : "password");
+    }
+
+    private void shadowed(Session session, RecordShadow shadow) {
+        events.add(
+                AccessKind.SHADOW,
+                new Who(session.user().value(), "", shadow.viewer(), ""),
+                what(session, session.resource()),
+                (shadow.control() ? "control-" : "view-") + word(shadow.outcome()));
     }
 
     private void changed(Session session, SessionChange change) {

@@ -60,7 +60,12 @@ public final class ReportCommand extends CommandGroup {
         @Override
         List<Kind> kinds() {
             return List.of(
-                    Kind.KIND_LAUNCH, Kind.KIND_LOGON, Kind.KIND_CONNECT, Kind.KIND_DISCONNECT, Kind.KIND_SESSION_END);
+                    Kind.KIND_LAUNCH,
+                    Kind.KIND_LOGON,
+                    Kind.KIND_CONNECT,
+                    Kind.KIND_DISCONNECT,
+                    Kind.KIND_SESSION_END,
+                    Kind.KIND_SHADOW);
         }
     }
 

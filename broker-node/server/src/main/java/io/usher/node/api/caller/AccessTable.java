@@ -123,6 +123,8 @@ public final class AccessTable {
 
     private static void site() {
         rows(SiteServiceGrpc.SERVICE_NAME, READERS, "GetSite", "GetSecuritySettings");
+        rows(SiteServiceGrpc.SERVICE_NAME, READERS_AND_PORTALS, "GetBranding");
+        rows(SiteServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateBranding");
         rows(SiteServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateSite", "UpgradeSite", "UpdateSecuritySettings");
         // Each change also needs its own role.
         rows(SettingsServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ChangeSettings");

@@ -40,6 +40,8 @@ final class LogonErrors {
                         Code.FAILED_PRECONDITION,
                         "the account on host {host} is locked or has expired; ask an administrator to unlock it",
                         Optional.empty()),
+                "CANNOT_SHADOW",
+                new Row(Code.FAILED_PRECONDITION, "session {session} cannot be shown: {detail}", Optional.empty()),
                 "SIGN_IN_REQUIRED",
                 new Row(
                         Code.PERMISSION_DENIED,
