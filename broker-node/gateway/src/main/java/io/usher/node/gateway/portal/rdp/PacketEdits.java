@@ -38,7 +38,7 @@ final class PacketEdits {
     private static final int CONFIRM_ACTIVE = 3;
     private static final int SOURCE_LENGTH = 12;
     private static final int FRAME_ACKNOWLEDGE = 0x1e;
-    private static final int UNACKNOWLEDGED_FRAMES = 2;
+    private static final int UNACKNOWLEDGED_FRAMES = 4;
 
     private PacketEdits() {}
 
@@ -95,7 +95,10 @@ final class PacketEdits {
         return isData(packet) && (packet.getUnsignedShortLE(payload(packet) + 2) & 0xf) == CONFIRM_ACTIVE;
     }
 
-    /** Allows two unacknowledged frames instead of twenty, which would delay the echo of a key by seconds. */
+    /**
+     * Allows four unacknowledged frames. The client's twenty would delay the echo of a key by seconds, and with two the
+     * host would spend much of each round trip waiting.
+     */
     static Buffer confirmActive(Buffer packet) {
         int start = payload(packet);
         int count = start + SOURCE_LENGTH + 4 + packet.getUnsignedShortLE(start + SOURCE_LENGTH);

@@ -6,10 +6,11 @@ import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { isTransferring, transferFiles } from "./files.js";
 import { explainBlackPicture } from "./first-picture.js";
-import { LAYOUTS } from "./keyboard.js";
+import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
 import { Opening } from "./opening.js";
+import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
 import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
@@ -37,6 +38,7 @@ let onSwitch;
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 translatePage();
 showProgress(text("connecting"));
+keyboardLayout().then((tag) => openAhead(LAYOUTS[tag]));
 // Before the seat is asked for: on a slow line its ticket would end while the RDP client loads.
 const screen = await import("./screen.js").catch(offerReload);
 await setUpToolbar(screen, () => onChange());
@@ -79,6 +81,7 @@ async function work() {
     }
     if (reason === "changed") {
       showProgress(text("adjusting"));
+      openAhead(LAYOUTS[byId("keyboard").value]);
     } else {
       showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
     }

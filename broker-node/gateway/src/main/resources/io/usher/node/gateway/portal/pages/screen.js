@@ -1,13 +1,13 @@
 // The RDP client: one connection after the other, drawn into one element.
 import { pause } from "./api.js";
 import { byId } from "./dom.js";
-import { endOfNextSocket } from "./socket.js";
+import { nextSocket } from "./socket.js";
 import {
   Backend, RdpFileTransferProvider, enableCredssp, init, outboundMessageSizeLimit, printJobStreamCallbacks
 } from "./rdp/iron-remote-desktop-rdp.js";
 import "./rdp/iron-remote-desktop.js";
 
-// The element sets its clipboard up after it has said that it is ready, and does not say when that is done.
+// Enough for a browser without a permission for the clipboard, in which the element tries to read it instead.
 const CLIPBOARD_SET_UP = 300;
 
 // Desktops are unusable below this, and are scaled down instead. RDP takes no more than the largest side.
@@ -29,11 +29,23 @@ class Files extends RdpFileTransferProvider {
 const loaded = init("WARN");
 const view = document.createElement("iron-remote-desktop");
 // Reading the clipboard without permission would make the browser ask a question that nothing explains.
-export const followsClipboard = await navigator.permissions?.query({ name: "clipboard-read" })
-  .then(({ state }) => state === "granted", () => false);
+export const followsClipboard = await clipboardPermission() === "granted";
 export const client = await createClient();
-const clipboardSetUp = pause(CLIPBOARD_SET_UP);
+const clipboardSetUp = awaitClipboardSetUp();
 await loaded;
+
+function clipboardPermission() {
+  return navigator.permissions?.query({ name: "clipboard-read" }).then(({ state }) => state, () => undefined);
+}
+
+/*
+ * After it has said that it is ready, the element asks for the clipboard's permission, and sets the clipboard up
+ * without saying when. A connection that starts earlier has no clipboard. Browsers answer such questions in order.
+ */
+async function awaitClipboardSetUp() {
+  await pause(0);
+  await pause(await clipboardPermission() ? 0 : CLIPBOARD_SET_UP);
+}
 
 async function createClient() {
   view.setAttribute("scale", "fit");
@@ -92,17 +104,18 @@ export function wantedSize() {
  */
 export async function showDesktop({ launch, keyboard, size, onConnected, interruption }) {
   await clipboardSetUp;
-  const address = new URL(`api/desktop?keyboard=${keyboard}&describe-host`, location.href.replace(/^http/, "ws"));
+  const connection = { files: client.enableFileTransfer(new Files()), canvas: view.shadowRoot.querySelector("canvas") };
+  const socket = nextSocket(keyboard, (host) => Object.assign(connection, host));
   const config = client.configBuilder()
     .withUsername("user").withPassword("none").withDestination("host")
-    .withProxyAddress(address.href).withAuthToken(launch).withDesktopSize(size)
+    .withProxyAddress(socket.url).withAuthToken(launch).withDesktopSize(size)
     .withExtension(enableCredssp(false)).withExtension(outboundMessageSizeLimit(32_768))
     // For sound: see sound-channel.js.
     .withExtension(printJobStreamCallbacks({ onJobData() {}, onJobComplete() {} }))
     .build();
-  const connection = { files: client.enableFileTransfer(new Files()), canvas: view.shadowRoot.querySelector("canvas") };
-  const socketEnd = endOfNextSocket((host) => Object.assign(connection, host));
-  const reason = await Promise.race([socketEnd, run(config, () => onConnected(connection)), interruption]);
+  // The client would find out by polling that its socket is open.
+  const running = socket.opened.then(() => run(config, () => onConnected(connection)));
+  const reason = await Promise.race([socket.ended, running, interruption]);
   if (shown === config) {
     shown = undefined;
     client.shutdown();

@@ -36,7 +36,7 @@ class BrowserPacketsTest {
                 .setUnsignedShortLE(CORE + 144, 2)
                 .appendBuffer(erectDomain())
                 .appendBuffer(clientInfo(0x18, List.of("", "jürgen", LOGON.password(), "lowriter", "")))
-                .appendBuffer(confirmActive(2))
+                .appendBuffer(confirmActive(4))
                 .appendBuffer(keys);
 
         for (int round = 0; round < 200; round++) {
