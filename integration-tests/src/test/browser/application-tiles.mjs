@@ -176,7 +176,7 @@ export async function closeLastApplication(client) {
   await awaitRunning(client, "calc");
   await client.holdTiles();
   await closeWindow(client, CALCULATOR);
-  await client.awaitEnd("Your session ended because your last application closed.");
+  await client.awaitEnd("Your session has ended, and its applications are closed.");
   await awaitNoSession(client);
   await client.chooseStale("Calculator");
   assert.deepEqual(await sessionsOf(client), []);
