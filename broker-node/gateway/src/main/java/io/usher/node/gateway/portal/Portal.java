@@ -142,6 +142,7 @@ public final class Portal implements AutoCloseable {
                 .addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
         new LaunchRoutes(brokers, cookies, catalog).addTo(router);
+        router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.get("/api/desktop")
                 .handler(new DesktopRoute(brokers, cookies, new HostConnector(vertx), replies, metrics));
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));

@@ -14,12 +14,14 @@ import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.BeginSignInAttemptResponse;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConfirmSignInResponse;
 import io.usher.proto.v1.CreateSignInResponse;
 import io.usher.proto.v1.DeleteSignInResponse;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptResponse;
+import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
@@ -34,6 +36,7 @@ import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UserResource;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +51,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A broker with one desktop on one host, where everybody has the same password. */
 final class FakeSite implements AutoCloseable {
@@ -78,6 +82,11 @@ final class FakeSite implements AutoCloseable {
     final List<FinishSignInAttemptRequest> finished = new CopyOnWriteArrayList<>();
     final List<GetSignInRequest> reads = new CopyOnWriteArrayList<>();
 
+    /** Answers each call for the branding. Brokers of earlier releases do not know the call. */
+    final AtomicReference<Supplier<Branding>> branding = new AtomicReference<>(() -> {
+        throw Status.UNIMPLEMENTED.asRuntimeException();
+    });
+
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
     private final Server server;
 
@@ -85,6 +94,11 @@ final class FakeSite implements AutoCloseable {
         serveSignIns();
         servePasswords();
         serveDesktop(host);
+        serve(
+                SiteServiceGrpc.getGetBrandingMethod(),
+                request -> GetBrandingResponse.newBuilder()
+                        .setBranding(branding.get().get())
+                        .build());
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         services.values().forEach(service -> builder.addService(service.build()));

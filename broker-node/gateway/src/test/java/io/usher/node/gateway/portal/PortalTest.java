@@ -3,7 +3,9 @@ package io.usher.node.gateway.portal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Status;
 import io.usher.node.signin.AttemptLimits;
+import io.usher.proto.v1.Branding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -212,6 +216,39 @@ class PortalTest {
             portal.site.isDown.set(false);
         }
         await().atMost(timeout).until(() -> status(portal.request("/healthz")) == 200);
+    }
+
+    @Test
+    void theBrandingIsEmptyWithOlderBrokersIsCachedAndOutlastsTheBrokers() throws Exception {
+        Duration timeout = Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS);
+        await().atMost(timeout).until(() -> "".equals(siteName()));
+
+        AtomicInteger reads = new AtomicInteger();
+        portal.site.branding.set(() -> {
+            reads.incrementAndGet();
+            return Branding.newBuilder().setTitle("Acme").build();
+        });
+        await().atMost(timeout).until(() -> "Acme".equals(siteName()));
+        for (int visitor = 0; visitor < 20; visitor++) {
+            assertThat(siteName()).isEqualTo("Acme");
+        }
+        assertThat(reads).hasValueLessThan(20);
+
+        AtomicBoolean wasAsked = new AtomicBoolean();
+        portal.site.branding.set(() -> {
+            wasAsked.set(true);
+            throw Status.UNAVAILABLE.asRuntimeException();
+        });
+        await().atMost(timeout).until(() -> {
+            assertThat(siteName()).isEqualTo("Acme");
+            return wasAsked.get();
+        });
+    }
+
+    private String siteName() throws IOException, InterruptedException {
+        return new JsonObject(portal.send(portal.post("/api/branding", "a=b", NOTHING))
+                        .body())
+                .getString("name");
     }
 
     private int status(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -1,15 +1,12 @@
 // What the desktop's page says while there is no desktop to see.
+import { showMessage } from "./branding.js";
 import { byId } from "./dom.js";
 
 function say(headline, detail) {
   byId("curtain").hidden = false;
   byId("screen").inert = true;
-  // Screen readers would read the same text again.
-  for (const [id, words] of [["headline", headline], ["detail", detail]]) {
-    if (byId(id).textContent !== words) {
-      byId(id).textContent = words;
-    }
-  }
+  showMessage(byId("headline"), headline);
+  showMessage(byId("detail"), detail);
 }
 
 export function showProgress(headline, detail = "") {

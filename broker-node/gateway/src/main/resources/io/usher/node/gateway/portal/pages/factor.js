@@ -1,5 +1,6 @@
 // The page after the password: showing a second factor, or enrolling one.
 import { Refusal, call } from "./api.js";
+import { setTitle, showMessage } from "./branding.js";
 import { problem, text, translatePage } from "./texts.js";
 
 /**
@@ -52,7 +53,7 @@ async function attempt(action) {
     } else if (["unauthenticated", "sign_in_not_found"].includes(error.code)) {
       location.replace("./");
     } else {
-      part("problem").textContent = problem(error.code);
+      showMessage(part("problem"), problem(error.code));
     }
   } finally {
     part("factor").ariaBusy = "false";
@@ -72,7 +73,7 @@ async function start() {
   const canVerify = !isEnrolling && (offersPasskey || offersCode);
   const advice = isEnrolling ? "factorChoose" : (canVerify ? "factorShow" : "factorNone");
   part("heading").textContent = text(isEnrolling ? "factorEnrollTitle" : "factorTitle");
-  part("advice").textContent = text(advice, { user: options.user });
+  showMessage(part("advice"), text(advice, { user: options.user }));
   part("passkey").textContent = text(isEnrolling ? "factorAddPasskey" : "factorUsePasskey");
   part("passkey").hidden = !offersPasskey;
   part("app").hidden = !isEnrolling;
@@ -85,7 +86,7 @@ async function start() {
     leave();
   });
   part("factor").hidden = false;
-  document.title = `${part("heading").textContent} · Usher`;
+  setTitle(part("heading").textContent ?? "");
   part(offersPasskey ? "passkey" : (isEnrolling ? "app" : "code")).focus();
 }
 

@@ -1,5 +1,6 @@
 // The first page: signing in, and then the tiles.
 import { Refusal, call } from "./api.js";
+import { refreshBranding, setTitle, showMessage } from "./branding.js";
 import { byId, element } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { signInWithPassword } from "./new-password.js";
@@ -33,7 +34,7 @@ function tell(code) {
     location.assign("factor.html");
     return;
   }
-  byId("problem").textContent = code ? problem(code) : "";
+  showMessage(byId("problem"), code ? problem(code) : "");
   byId("problem").dataset.code = code ?? "";
 }
 
@@ -46,7 +47,7 @@ async function show(found) {
   byId("bar").hidden = byId("workspace").hidden = !isSignedIn;
   byId("console").hidden = !visitor.staff;
   byId("user").textContent = visitor.user ?? "";
-  document.title = `${text(isSignedIn ? "workspace" : "signIn")} · Usher`;
+  setTitle(text(isSignedIn ? "workspace" : "signIn"));
   if (!isSignedIn) {
     byId(visitor.provider ? "provider" : "name").focus();
   } else if (!goOn()) {
@@ -90,7 +91,7 @@ function drawTiles() {
   if (search) {
     byId("found").textContent = text(shown.length > 0 ? "found" : "nothingFound", { count: shown.length, search });
   } else {
-    byId("found").textContent = shown.length > 0 ? "" : text(visitor.staff ? "nothingForStaff" : "nothingForYou");
+    showMessage(byId("found"), shown.length > 0 ? "" : text(visitor.staff ? "nothingForStaff" : "nothingForYou"));
   }
 }
 
@@ -160,6 +161,9 @@ function refresh() {
   if (document.hidden) {
     return;
   }
+  if (visitor?.user === undefined) {
+    refreshBranding();
+  }
   if (!visitor) {
     attempt(start);
   } else if (visitor.user !== undefined) {
@@ -189,4 +193,5 @@ addEventListener("pageshow", ({ persisted }) => {
   setTimeout(refresh, STARTING);
 });
 setInterval(refresh, REFRESH);
+refreshBranding();
 await attempt(start);

@@ -1,5 +1,6 @@
 // The tiles inside a session's page. Opening one from here needs no new page and no second tab.
 import { Refusal, call } from "./api.js";
+import { showMessage } from "./branding.js";
 import { required } from "./elements.js";
 import { problem } from "./texts.js";
 import { sections } from "./tiles.js";
@@ -40,6 +41,6 @@ async function loadTiles() {
     if (!(error instanceof Refusal)) {
       throw error;
     }
-    required("launcher-problem").textContent = problem(error.code);
+    showMessage(required("launcher-problem"), problem(error.code));
   }
 }

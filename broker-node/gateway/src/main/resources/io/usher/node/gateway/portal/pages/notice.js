@@ -1,4 +1,5 @@
 // Short messages over the desktop, at most one for each topic.
+import { showMessage } from "./branding.js";
 import { element } from "./dom.js";
 import { required } from "./elements.js";
 import { text } from "./texts.js";
@@ -23,13 +24,15 @@ const shown = new Map();
 export function notify(topic, message, { isError, progress, action, onClose } = {}) {
   const bar = shown.get(topic)?.querySelector("progress");
   // A button that is replaced under the pointer cannot be clicked.
-  if (bar && progress !== undefined && shown.get(topic)?.firstChild?.textContent === message) {
+  if (bar && progress !== undefined && shown.get(topic)?.firstChild?.firstChild?.textContent === message) {
     bar.value = progress;
     return;
   }
   dismiss(topic);
+  const words = element("p", { role: isError ? "alert" : "status" });
+  showMessage(words, message);
   const notice = element("div", { class: isError ? "message error" : "message" },
-    element("p", { role: isError ? "alert" : "status" }, message),
+    words,
     progress === undefined ? "" : element("progress", { value: progress, "aria-label": message }),
     action ? button("primary", ...action) : "",
     button("quiet", text(onClose ? "cancel" : "close"), () => {

@@ -1,5 +1,6 @@
 // One click on a tile: what the page asks the brokers for, and what it shows about the result.
 import { Refusal, call, pause } from "./api.js";
+import { setTitle, showMessage } from "./branding.js";
 import { required } from "./elements.js";
 import { problem, text } from "./texts.js";
 
@@ -169,7 +170,7 @@ export class Opening {
     }
     required("failure").hidden = true;
     required("name").textContent = descriptions.get(this.resource)?.name ?? "";
-    document.title = `${words[0]} · Usher`;
+    setTitle(words[0]);
     return words;
   }
 
@@ -205,7 +206,7 @@ export class Opening {
     if (failedFence && failedFence === this.#target.fence && !this.#hasFailed) {
       this.#hasFailed = true;
       required("failure").hidden = false;
-      required("failure-text").textContent = `${this.#failure()} ${text("launchFailedAdvice")}`;
+      showMessage(required("failure-text"), `${this.#failure()} ${text("launchFailedAdvice")}`);
       this.#showTitle();
     }
   }
@@ -221,7 +222,7 @@ export class Opening {
   #showTitle() {
     const names = this.#shown().flatMap((id) => descriptions.get(id)?.name ?? []).join(", ") || text("yourSession");
     required("name").textContent = names;
-    document.title = `${names} · Usher`;
+    setTitle(names);
   }
 
   #startOver() {
