@@ -120,7 +120,9 @@ export const WORDS = {
     "MEASURE_SEATS": "Seats in use (%)",
     "MEASURE_SESSIONS": "Sessions",
     "MEASURE_LOST_HOSTS": "Lost hosts",
-    "MEASURE_STOPPED_SCHEDULES": "Abandoned schedules"
+    "MEASURE_STOPPED_SCHEDULES": "Abandoned schedules",
+    "MEASURE_DOWN_GATEWAYS": "Gateways down",
+    "MEASURE_EXPIRING_GATEWAYS": "Gateways with an expiring certificate"
   },
   "Notification.Delivery": {
     "DELIVERY_UNSPECIFIED": "unknown",
