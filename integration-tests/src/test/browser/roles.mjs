@@ -49,6 +49,9 @@ await withBrowser(async (browser) => {
   await alice.getByRole("button", { name: "Revoke", exact: true }).click();
   await alice.getByRole("dialog").waitFor({ state: "hidden" });
   assert.deepEqual(await offered(olga, "operator"), ["Drain", "Enable"]);
+  assert.equal(await olga.getByRole("link", { name: "Backups" }).count(), 0);
+  const backup = await olga.request.post(`${address}usher.v1.BackupService/SaveBackup`, { data: {} });
+  assert.equal((await backup.json()).code, "permission_denied");
   await olga.getByRole("link", { name: "Reports" }).click();
   await olga.getByText("Nothing was recorded in this period.").waitFor();
   assert.deepEqual(await olga.getByLabel("Report").getByRole("option").allTextContents(),

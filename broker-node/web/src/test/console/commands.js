@@ -12,6 +12,7 @@ import { defaults } from "./fields.js";
 import { addMachine, revoke } from "./join.js";
 import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
+import { editPool } from "./pool-form.js";
 import { edit, publish, withdraw } from "./publish.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { commandLine } from "./shell.js";
@@ -22,7 +23,8 @@ process.env.TZ = "Europe/Berlin";
 
 const AWKWARD = `-it's "5 o'clock"; $(echo no) \`echo no\` $HOME \\ * ~ !! #1 a=b, grüße`;
 
-const { header, sessions, resources, queueEntries } = Object.assign({}, ...JSON.parse(readFileSync("site.json")));
+const { header, sessions, resources, queueEntries, pools: listedPools } =
+  Object.assign({}, ...JSON.parse(readFileSync("site.json")));
 const of = (user) => sessions.find((session) => session.user === user);
 const resource = (id) => resources.find(({ name }) => name === `resources/${id}`);
 const next = (changes) => `${Number(header.revision) + changes}-0`;
@@ -30,6 +32,11 @@ const next = (changes) => `${Number(header.revision) + changes}-0`;
 const pools = [{ name: "pools/office", minOpenHosts: 1 }, { name: "pools/lab", minOpenHosts: 0 }];
 const site = { pools, folders: [{ name: "folders/writing" }], rules: [] };
 const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "", above: 90, holdTime: 300 };
+
+// As api.js reads it. Without an etag for the second change.
+const lab = { ...listedPools.find(({ name }) => name === "pools/lab"), lingerTimeout: null, disconnectedTimeout: null };
+const inherited = { maxSessionsPerHost: 250, disconnectedTimeout: 0, lingerTimeout: 0 };
+const timedLab = { ...lab, etag: "", maxSessionsPerHost: 7, disconnectedTimeout: 28800, lingerTimeout: 0 };
 
 // One white pixel.
 const png = Buffer.from(
@@ -79,6 +86,12 @@ const FORMS = [
   [setRule(site), { id: "full" }],
   [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", minutes: "0", pool: "pools/lab" }],
   [dropRule(rule)],
+  [editPool(lab, inherited), {
+    description: AWKWARD, method: "BALANCING_METHOD_WEIGHTED", maxSessionsPerHost: "7", minOpenHosts: "1",
+    disconnectedTimeout: "8 h", lingerTimeout: "never", oneSessionPerUser: false, userSessionLimit: "3",
+    sessionSharing: true
+  }],
+  [editPool(timedLab, inherited), { maxSessionsPerHost: "", disconnectedTimeout: "", lingerTimeout: "90m" }],
   [grantRole(), { identity: "group:help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
   [unlock("-alice")],

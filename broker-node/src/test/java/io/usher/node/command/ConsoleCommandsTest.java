@@ -70,7 +70,7 @@ class ConsoleCommandsTest {
     }
 
     private JsonNode changes(SampleBroker broker) throws Exception {
-        List<String> site = Stream.of("session list", "resource list", "queue list")
+        List<String> site = Stream.of("session list", "resource list", "queue list", "pool list")
                 .map(list -> json(broker, list))
                 .toList();
         Files.writeString(folder.resolve("site.json"), site.toString());

@@ -55,6 +55,22 @@ class ConsoleIT {
         site.keep(AgentProcess.start(cluster, site.folder(), "h", "office", Map.of("simulate.hosts", "3")));
 
         BrowserScript.run(site.folder(), "console.mjs", "http://" + listen + "/");
+
+        Path backup = site.folder().resolve("downloaded.backup");
+        String digest = BrowserScript.run(site.folder(), "settings.mjs", "http://" + listen + "/", backup.toString());
+
+        assertThat(digest).matches("\\p{XDigit}{64}\n");
+        assertThat(verify(backup)).contains(digest.strip());
+    }
+
+    private String verify(Path backup) throws IOException {
+        List<String> command =
+                Installation.ofThisBuild().command(List.of(), List.of("backup", "verify", backup.toString()));
+        Path log = site.folder().resolve("verify.log");
+        assertThat(OsProcess.start("verify", command, log).awaitEnd(TIMEOUT))
+                .as(Files.readString(log))
+                .isZero();
+        return Files.readString(log);
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.usher.client;
 
 import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -140,6 +143,16 @@ public final class SiteClient implements AutoCloseable {
     /** The same for any stream; returns also when the broker ends it. */
     public <Q extends Message, A extends Message> void follow(WatchCall<Q, A> watch) {
         new ResumingWatch<>(brokers, watch).run();
+    }
+
+    /**
+     * Creates a call at the {@linkplain #preferredBroker preferred broker}, for a stream whose flow the caller
+     * controls. It has no time limit, and is not repeated at another broker.
+     */
+    public <Q extends Message, A extends Message> ClientCall<Q, A> newCall(
+            MethodDescriptor<Q, A> method, ClientInterceptor... interceptors) {
+        return ClientInterceptors.intercept(brokers.channel(preferredBroker()), interceptors)
+                .newCall(method, CallOptions.DEFAULT);
     }
 
     /** Returns the time limit of calls that have none of their own. */

@@ -61,9 +61,13 @@ record HttpReply(int status, String type, Buffer content, Map<String, String> he
         return new HttpReply(status, type, content, Map.of(header, value));
     }
 
+    static void addSecurityHeaders(HttpServerResponse response) {
+        ALWAYS.forEach(response::putHeader);
+    }
+
     void send(HttpServerRequest request) {
         HttpServerResponse response = request.response().setStatusCode(status);
-        ALWAYS.forEach(response::putHeader);
+        addSecurityHeaders(response);
         headers.forEach(response::putHeader);
         if (request.headers().contains("expect") && !request.isEnded() && request.bytesRead() == 0) {
             // The client may or may not send the body now, so the beginning of the next request is unknown.

@@ -8,7 +8,9 @@ import io.usher.node.web.MalformedJsonException;
 import io.usher.node.web.MessageJson;
 import io.usher.node.web.OriginCheck;
 import io.usher.node.web.StaticFiles;
+import io.usher.node.web.StreamedReply;
 import io.usher.node.web.WebServer;
+import io.usher.proto.v1.BackupServiceGrpc;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -30,6 +32,9 @@ final class HttpRequests implements Handler<HttpServerRequest> {
 
     /** Twice the size of the longest message of a client in the binary format. */
     private static final int MAX_BODY_BYTES = 128 << 10;
+
+    /** The console downloads it. Other streams need gRPC. */
+    private static final String BACKUP = BackupServiceGrpc.getSaveBackupMethod().getFullMethodName();
 
     private static final Pattern FORM =
             Pattern.compile("multipart/|application/x-www-form-urlencoded", Pattern.CASE_INSENSITIVE);
@@ -75,6 +80,10 @@ final class HttpRequests implements Handler<HttpServerRequest> {
         HttpServerRequest request = context.request();
         String method = request.path().substring(1);
         try {
+            if (method.equals(BACKUP) && calls.knows(method)) {
+                stream(context, method);
+                return;
+            }
             Future<HttpReply> reply = calls.knows(method)
                     ? call(context, method)
                     : pages.find(context.vertx(), request.path()).map(file -> page(request, file));
@@ -85,7 +94,23 @@ final class HttpRequests implements Handler<HttpServerRequest> {
     }
 
     private Future<HttpReply> call(RoutingContext context, String method) throws RefusedException {
+        return Future.fromCompletionStage(
+                        calls.call(callOf(context.request(), method), kind -> read(context, kind)),
+                        // Not on the thread that applies the log, which may have completed the call.
+                        context.vertx().getOrCreateContext())
+                .map(HttpRequests::reply);
+    }
+
+    private void stream(RoutingContext context, String method) throws RefusedException {
         HttpServerRequest request = context.request();
+        HttpReply.addSecurityHeaders(context.response());
+        calls.stream(
+                callOf(request, method),
+                kind -> read(context, kind),
+                new StreamedReply(context, error -> HttpReply.error(error).send(request)));
+    }
+
+    private static UnaryDispatcher.Request callOf(HttpServerRequest request, String method) throws RefusedException {
         if (!request.method().equals(HttpMethod.POST)) {
             throw new RefusedException(wrongMethod(HttpMethod.POST, request));
         }
@@ -94,17 +119,12 @@ final class HttpRequests implements Handler<HttpServerRequest> {
                 new InetSocketAddress(client.hostAddress(), client.port()),
                 Optional.ofNullable(request.sslSession()),
                 WebServer.eventLoop(request));
-        UnaryDispatcher.Request call = new CallHeaders(request.headers()).call(method, connection);
-        byte[] body =
-                context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
-        return Future.fromCompletionStage(
-                        calls.call(call, kind -> read(body, kind)),
-                        // Not on the thread that applies the log, which may have completed the call.
-                        context.vertx().getOrCreateContext())
-                .map(HttpRequests::reply);
+        return new CallHeaders(request.headers()).call(method, connection);
     }
 
-    private static Message read(byte[] body, Message kind) {
+    private static Message read(RoutingContext context, Message kind) {
+        byte[] body =
+                context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
         try {
             return MessageJson.read(body, kind);
         } catch (MalformedJsonException e) {

@@ -24,7 +24,7 @@ final class ConsoleContract {
     static final String FILE = "contract.js";
 
     private static final Pattern CALL = Pattern.compile("\"(\\w+Service/\\w+)\"");
-    private static final Pattern READ = Pattern.compile("\\bask\\(\\s*" + CALL.pattern());
+    private static final Pattern READ = Pattern.compile("\\b(?:ask|stream)\\(\\s*" + CALL.pattern());
     private static final List<String> READERS = List.of("admin", "operator", "auditor");
     private static final int MAX_LINE = 120;
 
@@ -62,7 +62,7 @@ final class ConsoleContract {
         for (String line : access) {
             List<String> words = List.of(line.split(" +"));
             if (calls.contains(words.get(0)) && !words.containsAll(READERS)) {
-                Stream<String> allowed = READERS.stream()
+                Stream<String> allowed = Stream.concat(READERS.stream(), Stream.of("reporter"))
                         .filter(words::contains)
                         .map(role -> quoted("ROLE_" + role.toUpperCase(Locale.ROOT)));
                 roles.append(entry(words.get(0), "[", allowed.toList(), "]"));

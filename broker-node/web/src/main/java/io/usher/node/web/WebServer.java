@@ -193,6 +193,14 @@ public final class WebServer implements AutoCloseable {
         handler.handle(request);
     }
 
+    /** A long response has made progress. Does nothing at other servers, whose idle timeout counts bytes. */
+    static void restartIdleTimeout(HttpServerRequest request) {
+        ConnectionTimeouts timeouts = channel(request.connection()).pipeline().get(ConnectionTimeouts.class);
+        if (timeouts != null) {
+            timeouts.responding();
+        }
+    }
+
     /** Returns the event loop that serves a request. */
     public static ScheduledExecutorService eventLoop(HttpServerRequest request) {
         return channel(request.connection()).eventLoop();

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import com.google.protobuf.Message;
 import com.google.rpc.Status;
+import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.StatusProto;
 import io.usher.client.ChannelSettings;
@@ -9,15 +10,18 @@ import io.usher.client.SiteClient;
 import io.usher.node.web.ErrorText;
 import io.usher.node.web.MalformedJsonException;
 import io.usher.node.web.MessageJson;
+import io.usher.node.web.StreamedReply;
 import io.usher.proto.v1.ActionServiceGrpc;
 import io.usher.proto.v1.ApplicationServiceGrpc;
 import io.usher.proto.v1.AuditServiceGrpc;
+import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.BindingServiceGrpc;
 import io.usher.proto.v1.BrokerServiceGrpc;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -50,9 +54,12 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
     /** Listed one by one: calls that act on the certificate of the connection would act on the gateway's. */
     private static final Map<String, MethodDescriptor<?, ?>> METHODS = Stream.concat(
                     Stream.of(
+                            BackupServiceGrpc.getSaveBackupMethod(),
                             EnrollmentServiceGrpc.getCreateJoinTokenMethod(),
                             EnrollmentServiceGrpc.getListJoinTokensMethod(),
                             EnrollmentServiceGrpc.getRevokeJoinTokenMethod(),
+                            GatewayServiceGrpc.getListGatewaysMethod(),
+                            GatewayServiceGrpc.getRemoveGatewayMethod(),
                             SignInAttemptServiceGrpc.getUnlockSignInMethod(),
                             SignInServiceGrpc.getListSignInsMethod(),
                             SignInServiceGrpc.getSignOutUserMethod()),
@@ -76,8 +83,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                                     SessionServiceGrpc.getServiceDescriptor(),
                                     SiteServiceGrpc.getServiceDescriptor(),
                                     WhatIfServiceGrpc.getServiceDescriptor())
-                            .flatMap(service -> service.getMethods().stream()))
-            .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
+                            .flatMap(service -> service.getMethods().stream())
+                            .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY))
             .collect(Collectors.toUnmodifiableMap(MethodDescriptor::getFullMethodName, method -> method));
 
     @Override
@@ -98,16 +105,26 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
         MethodDescriptor<Q, R> method = (MethodDescriptor<Q, R>) listed;
         Message kind = (Message)
                 ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
-        var call = brokers.callAsync(
-                method, (Q) request(exchange, kind), brokers.timeout(), ChannelSettings.token(visitor::token));
+        Q request = (Q) request(exchange, kind);
+        ClientInterceptor asVisitor = ChannelSettings.token(visitor::token);
+        if (method.getType() == MethodDescriptor.MethodType.SERVER_STREAMING) {
+            StreamedReply reply = new StreamedReply(exchange.context(), error -> refuse(exchange, error));
+            new ForwardedStream<>(brokers.newCall(method, asVisitor), reply).start(request);
+            return Future.succeededFuture();
+        }
+        var call = brokers.callAsync(method, request, brokers.timeout(), asVisitor);
         return exchange.after(call).transform(answer -> {
             if (answer.succeeded()) {
                 return reply(exchange, 200, MessageJson.print(answer.result()));
             }
             Status error = StatusProto.fromStatusAndTrailers(
                     io.grpc.Status.fromThrowable(answer.cause()), io.grpc.Status.trailersFromThrowable(answer.cause()));
-            return reply(exchange, ErrorText.httpStatus(error), ErrorText.of(error));
+            return refuse(exchange, error);
         });
+    }
+
+    private static Future<Void> refuse(Exchange exchange, Status error) {
+        return reply(exchange, ErrorText.httpStatus(error), ErrorText.of(error));
     }
 
     private static Message request(Exchange exchange, Message kind) {

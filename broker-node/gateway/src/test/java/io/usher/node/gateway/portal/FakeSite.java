@@ -8,10 +8,12 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.BeginSignInAttemptResponse;
 import io.usher.proto.v1.Branding;
@@ -31,6 +33,7 @@ import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.ResourceServiceGrpc;
+import io.usher.proto.v1.SaveBackupResponse;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignIn;
@@ -50,6 +53,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -87,6 +91,10 @@ final class FakeSite implements AutoCloseable {
         throw Status.UNIMPLEMENTED.asRuntimeException();
     });
 
+    /** Answers a request for a backup. */
+    final AtomicReference<Consumer<ServerCallStreamObserver<SaveBackupResponse>>> backups =
+            new AtomicReference<>(ServerCallStreamObserver::onCompleted);
+
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
     private final Server server;
 
@@ -99,6 +107,7 @@ final class FakeSite implements AutoCloseable {
                 request -> GetBrandingResponse.newBuilder()
                         .setBranding(branding.get().get())
                         .build());
+        serveBackups();
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         services.values().forEach(service -> builder.addService(service.build()));
@@ -205,6 +214,14 @@ final class FakeSite implements AutoCloseable {
                     .setOneTimePassword(oneTimePassword.get())
                     .build();
         });
+    }
+
+    private void serveBackups() {
+        services.computeIfAbsent(BackupServiceGrpc.SERVICE_NAME, ServerServiceDefinition::builder)
+                .addMethod(
+                        BackupServiceGrpc.getSaveBackupMethod(),
+                        ServerCalls.asyncServerStreamingCall((request, observer) ->
+                                backups.get().accept((ServerCallStreamObserver<SaveBackupResponse>) observer)));
     }
 
     private <Q, R> void serve(MethodDescriptor<Q, R> method, Function<Q, R> answer) {

@@ -69,7 +69,7 @@ final class UnaryCall<Q, R> extends ServerCall<Q, R> {
             handler = CALL_LOG.interceptCall(this, headers, start);
             context.addListener(ended -> expire(), Runnable::run);
             if (!answer.isDone()) {
-                Q request = request(body);
+                Q request = request(method, body);
                 handler.onMessage(request);
                 handler.onHalfClose();
             }
@@ -77,7 +77,7 @@ final class UnaryCall<Q, R> extends ServerCall<Q, R> {
     }
 
     @SuppressWarnings("unchecked") // Of the kind that was asked for.
-    private Q request(UnaryDispatcher.Body body) {
+    static <Q> Q request(MethodDescriptor<Q, ?> method, UnaryDispatcher.Body body) {
         if (method.getRequestMarshaller() instanceof PrototypeMarshaller<?> known
                 && known.getMessagePrototype() instanceof Message kind) {
             return (Q) body.read(kind);

@@ -13,9 +13,11 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.usher.node.api.access.BearerToken;
 import io.usher.node.api.error.StatusMapping;
+import io.usher.node.web.StreamedReply;
 import io.usher.node.wire.SiteHeader;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -98,10 +100,7 @@ public final class UnaryDispatcher {
 
     /** Makes a call. The answer never completes exceptionally, and may come on any thread. */
     public CompletionStage<Answer> call(Request request, Body body) {
-        if (request.connection().tls().isPresent() != isSecured) {
-            // Without a TLS session the caller would count as the machine's own administrator.
-            throw new IllegalArgumentException("expected a connection " + (isSecured ? "with" : "without") + " TLS");
-        }
+        requireSameSecurity(request.connection());
         ServerMethodDefinition<?, ?> method = routes.lookupMethod(request.method(), null);
         if (method == null) {
             return refused("there is no call " + request.method());
@@ -109,6 +108,20 @@ public final class UnaryDispatcher {
         return method.getMethodDescriptor().getType() == MethodType.UNARY
                 ? UnaryCall.start(method, attributes(request.connection()), context(request), headers(request), body)
                 : refused(request.method() + " is a stream, which needs gRPC");
+    }
+
+    /** Makes a {@linkplain #knows known} call whose answer is a stream. It has no deadline. */
+    public void stream(Request request, Body body, StreamedReply reply) {
+        requireSameSecurity(request.connection());
+        ServerMethodDefinition<?, ?> method = Objects.requireNonNull(routes.lookupMethod(request.method(), null));
+        new StreamCall<>(method, attributes(request.connection()), reply).begin(headers(request), body);
+    }
+
+    /** Without a TLS session the caller would count as the machine's own administrator. */
+    private void requireSameSecurity(Connection connection) {
+        if (connection.tls().isPresent() != isSecured) {
+            throw new IllegalArgumentException("expected a connection " + (isSecured ? "with" : "without") + " TLS");
+        }
     }
 
     private static CompletionStage<Answer> refused(String why) {

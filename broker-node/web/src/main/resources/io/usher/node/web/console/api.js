@@ -3,6 +3,8 @@ import { CALLS, MESSAGES } from "./contract.js";
 import { chosen } from "./address.js";
 
 const PATIENCE = 10_000;
+// Between two messages. A backup may have to wait for another one.
+const STREAM_TIMEOUT = 60_000;
 
 // A call that failed; the code is one of the Connect protocol, or "unreachable". The facts are the
 // metadata of the error, by name.
@@ -66,6 +68,45 @@ export async function call(method, request) {
   return read(`${method.slice(method.indexOf("/") + 1)}Response`, answer);
 }
 
+// Yields the messages of a stream, which is a JSON text sequence. Whether it is complete shows in its last message.
+export async function* stream(method) {
+  const stop = new AbortController();
+  const giveUp = () => stop.abort(new Error("the broker stopped sending"));
+  let timer = setTimeout(giveUp, STREAM_TIMEOUT);
+  try {
+    const response = await send(method, {}, stop.signal);
+    if (!response.ok) {
+      throw failureOf(await response.json().catch(() => ({})), response.status);
+    }
+    for await (const json of jsonTexts(response)) {
+      clearTimeout(timer);
+      timer = setTimeout(giveUp, STREAM_TIMEOUT);
+      if (json.code) {
+        throw failureOf(json, response.status);
+      }
+      yield read(`${method.slice(method.indexOf("/") + 1)}Response`, json);
+    }
+  } catch (error) {
+    throw error instanceof Failure ? error : new Failure("unreachable", `the connection broke: ${error.message}`);
+  } finally {
+    clearTimeout(timer);
+    stop.abort();
+  }
+}
+
+async function* jsonTexts(response) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const texts = (rest + chunk.value).split("\x1e");
+    rest = texts.pop();
+    yield* texts.filter(Boolean).map((text) => JSON.parse(text));
+  }
+  if (rest) {
+    yield JSON.parse(rest);
+  }
+}
+
 function failureOf({ code = "unknown", message, details = [] }, status) {
   const facts = details.find(({ debug }) => debug?.reason)?.debug.metadata;
   const faults = details.flatMap(({ debug }) => debug?.fieldViolations ?? []).map(({ description }) => description);
@@ -74,7 +115,7 @@ function failureOf({ code = "unknown", message, details = [] }, status) {
   return new Failure(code, text || `the broker returned HTTP ${status}`, facts);
 }
 
-async function send(method, request) {
+async function send(method, request, signal = AbortSignal.timeout(PATIENCE)) {
   const headers = { "content-type": "application/json", "connect-protocol-version": "1" };
   if (token.get()) {
     headers.authorization = `Bearer ${token.get()}`;
@@ -83,9 +124,7 @@ async function send(method, request) {
     headers["usher-site"] = chosen().site;
   }
   try {
-    return await fetch(`usher.v1.${method}`, {
-      method: "POST", headers, body: JSON.stringify(request), signal: AbortSignal.timeout(PATIENCE)
-    });
+    return await fetch(`usher.v1.${method}`, { method: "POST", headers, body: JSON.stringify(request), signal });
   } catch (error) {
     throw new Failure("unreachable", error.message);
   }

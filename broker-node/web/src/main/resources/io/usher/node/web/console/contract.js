@@ -10,6 +10,7 @@ export const CALLS = {
   "AuditService/ListAuditEntries": [
     "identity", "command", "object", "afterRevision", "startTime", "pageSize", "pageToken", "consistency", "verify",
   ],
+  "BackupService/SaveBackup": ["consistency"],
   "ClusterService/GetClusterStatus": [],
   "DecisionService/ExplainDecision": ["name", "consistency"],
   "DecisionService/ListDecisions": ["pageSize", "pageToken", "consistency", "onlyNotices", "user", "resource"],
@@ -43,22 +44,25 @@ export const CALLS = {
     "pageSize", "pageToken", "consistency", "user", "host", "pool", "resource", "state", "client", "userContains",
   ],
   "SignInService/ListSignIns": ["pageSize", "pageToken", "consistency", "user", "userContains"],
+  "SiteService/GetSite": ["consistency"],
   "WhatIfService/Forecast": ["suppositions", "usersReturn", "logon", "logonCount", "consistency"],
 };
 
 // Who may make the calls that not every reader may. Brokers decide; the page hides what they would refuse.
 export const ROLES = {
   "BrokerService/PromoteBroker": ["ROLE_ADMIN", "ROLE_OPERATOR"],
+  "BackupService/SaveBackup": ["ROLE_ADMIN"],
   "RoleService/GrantRole": ["ROLE_ADMIN"],
   "RoleService/RevokeRole": ["ROLE_ADMIN"],
   "EnrollmentService/CreateJoinToken": ["ROLE_ADMIN"],
   "EnrollmentService/RevokeJoinToken": ["ROLE_ADMIN"],
   "AuditService/ListAuditEntries": ["ROLE_ADMIN", "ROLE_AUDITOR"],
   "AuditService/RevertChange": ["ROLE_ADMIN"],
-  "ReportService/ListAccessEvents": ["ROLE_ADMIN"],
+  "ReportService/ListAccessEvents": ["ROLE_ADMIN", "ROLE_REPORTER"],
   "NotificationService/SetNotificationRule": ["ROLE_ADMIN"],
   "NotificationService/DeleteNotificationRule": ["ROLE_ADMIN"],
   "PoolService/CreatePool": ["ROLE_ADMIN"],
+  "PoolService/UpdatePool": ["ROLE_ADMIN"],
   "PoolService/ControlPoolLogons": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "ResourceService/CreateResource": ["ROLE_ADMIN"],
   "ResourceService/UpdateResource": ["ROLE_ADMIN"],
@@ -103,6 +107,10 @@ export const MESSAGES = {
     "revertible": "flag",
   },
   "AuditEntry.Change": {"object": "text", "field": "text", "before": "text", "after": "text"},
+  "Backup": {
+    "siteId": "text", "revision": "number", "time": "time", "pools": "number", "hosts": "number", "resources": "number",
+    "sessions": "number", "bytes": "number", "digest": "text",
+  },
   "Broker": {
     "name": "text", "apiAddress": "text", "ticketKey": "text", "version": "text", "lead": "Lead", "removeTime": "time",
     "description": "text", "disabled": "flag", "priority": "number", "etag": "text", "failbackAfter": "span",
@@ -122,6 +130,7 @@ export const MESSAGES = {
     "unansweredHosts": "HostSample", "unsupportedHosts": "HostSample", "hostsWithoutHelper": "HostSample",
     "warnings": "text[]",
   },
+  "ClientZone": {"network": "text", "zone": "text"},
   "ControlHostLogonsResponse": {"header": "ResponseHeader", "host": "Host", "userCount": "number"},
   "ControlPoolLogonsResponse": {"header": "ResponseHeader", "changedHostCount": "number", "userCount": "number"},
   "CounterReading": {"counter": "text", "permille": "number"},
@@ -152,6 +161,7 @@ export const MESSAGES = {
   "DeleteResourceResponse": {"header": "ResponseHeader"},
   "DeleteScheduleResponse": {"header": "ResponseHeader"},
   "DisconnectSessionResponse": {"header": "ResponseHeader", "session": "Session"},
+  "DomainAlias": {"alias": "text", "domain": "text"},
   "EndSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "ExplainDecisionResponse": {"header": "ResponseHeader", "decision": "Decision"},
   "FilterFinding": {"owner": "text", "ruleId": "text", "effect": "text"},
@@ -179,6 +189,7 @@ export const MESSAGES = {
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
+  "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
   "GrantRoleResponse": {"header": "ResponseHeader", "grant": "RoleGrant", "warnings": "text[]"},
   "Host": {
     "name": "text", "pool": "text", "description": "text", "weight": "number", "maxSessions": "number",
@@ -280,6 +291,10 @@ export const MESSAGES = {
   "RevokeRoleResponse": {"header": "ResponseHeader"},
   "RoleGrant": {"identity": "text", "role": "text", "revision": "number"},
   "Route": {"kind": "text", "endpoint": "text"},
+  "SaveBackupResponse": {
+    "header": "ResponseHeader", "beginning": "Backup", "stretch": "SaveBackupResponse.Stretch", "end": "Backup",
+  },
+  "SaveBackupResponse.Stretch": {"data": "text"},
   "Schedule": {
     "name": "text", "pool": "text", "startTime": "time", "recurrence": "text", "timeZone": "text",
     "steps": "Schedule.Step[]", "allowBelowMinimum": "flag", "latestStartTime": "time", "stepsDone": "number",
@@ -300,7 +315,15 @@ export const MESSAGES = {
     "clientAddress": "text", "gateway": "text", "createTime": "time", "useTime": "time", "host": "text",
   },
   "SignOutUserResponse": {"header": "ResponseHeader", "endedSignIns": "number"},
+  "Site": {
+    "name": "text", "siteId": "text", "displayName": "text", "hostLease": "span", "lostAfter": "span", "etag": "text",
+    "hostWeight": "number", "maxSessionsPerHost": "number", "pendingLogonLimit": "number", "reconnectMatch": "text",
+    "userSessionLimit": "number", "overUserSessionLimit": "text", "lingerTimeout": "span",
+    "disconnectedTimeout": "span", "featureLevel": "number", "clientZones": "ClientZone[]", "userDomains": "text",
+    "domainAliases": "DomainAlias[]",
+  },
   "UnlockSignInResponse": {"header": "ResponseHeader"},
+  "UpdatePoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
   "UpdateResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
   "UsageHour": {"startTime": "time", "peakSessions": "number", "seats": "number"},
   "UserResource": {

@@ -4,40 +4,19 @@
  */
 import { chosen, isInPortal, link } from "./address.js";
 import { Failure, ask, now, token } from "./api.js";
-import * as audit from "./audit.js";
-import * as brokers from "./brokers.js";
-import { introduction, may, meet } from "./caller.js";
+import { introduction, meet } from "./caller.js";
 import { announce } from "./dialog.js";
 import { element, heading, renew } from "./dom.js";
 import * as found from "./found.js";
-import * as hosts from "./hosts.js";
-import * as notifications from "./notifications.js";
+import { PAGES, navigation } from "./navigation.js";
 import * as overview from "./overview.js";
 import { reportPresence } from "./presence.js";
-import * as reports from "./reports.js";
-import * as resources from "./resources.js";
-import * as roles from "./roles.js";
-import * as schedules from "./schedules.js";
-import * as sessions from "./sessions.js";
 import { noPrimary, silence, whichSite } from "./verdict.js";
 import { clock, sentence } from "./words.js";
 
 const PAUSE = 5000;
 // Hosts answer within this time of a change, and so does a broker that follows.
 const SETTLING = 1000;
-
-const PAGES = {
-  "": { label: "Overview", page: overview },
-  sessions: { label: "Sessions", page: sessions },
-  hosts: { label: "Hosts", page: hosts },
-  published: { label: "Published", page: resources },
-  schedules: { label: "Schedules", page: schedules },
-  notifications: { label: "Notifications", page: notifications },
-  brokers: { label: "Brokers", page: brokers },
-  roles: { label: "Roles", page: roles },
-  reports: { label: "Reports", page: reports },
-  changes: { label: "Audit log", page: audit, needs: "AuditService/ListAuditEntries" }
-};
 
 // These concern one page; the others still work.
 const PROBLEMS = ["invalid_argument", "not_found", "permission_denied", "resource_exhausted", "failed_precondition"];
@@ -101,13 +80,12 @@ function show(hasMoved) {
   document.body.classList.toggle("old", !site.status.hasQuorum);
   renew(part("site"), site.status.siteId);
   renew(part("freshness"), `Updated ${clock(time)} (broker ${site.status.header.broker})`);
-  renew(part("pages"), Object.entries(PAGES).filter(([, { needs }]) => !needs || may(needs)).map(([name, { label }]) =>
-    element("a", { href: link({ view: name }), "aria-current": name === view && "page" }, label)));
+  renew(part("pages"), navigation(view));
   renew(part("alarm"), !site.status.hasQuorum && page !== overview && noPrimary(site.status));
   const focused = document.activeElement;
   renew(part("page"), element("div", { "data-key": place }, problem
     ? [heading("This page cannot be shown"), element("p", null, sentence(problem))]
-    : page.show(data, site, choice, () => show(false))));
+    : page.show(data, site, choice, () => latest && show(false))));
   const title = part("page").querySelector("h1");
   document.title = `${title.textContent} – Usher`;
   if (hasMoved || !focused.isConnected) {

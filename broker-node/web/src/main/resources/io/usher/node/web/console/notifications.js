@@ -47,7 +47,7 @@ export function show({ rules, reports }, { pools }) {
     remark("Notifications are sent to the webhook or script set in the broker configuration."),
     card("Rules", rules.length > 0
       ? table("Rules", [...RULES, buttons], rules, ({ name }) => name)
-      : remark("No rules yet. Start with one for lost hosts and one for full pools.")),
+      : remark("No rules yet. Start with lost hosts, full pools and gateways that are down.")),
     reports.length > 0 && card("Recent notifications", table("Notifications", REPORTS, reports, ({ name }) => name))
   ];
 }

@@ -6,6 +6,10 @@ import { WORDS, id, plain } from "./words.js";
 
 const MEASURES = Object.entries(WORDS["NotificationRule.Measure"]).slice(1);
 
+// Gateways belong to no pool.
+const hasScope = ({ measure }) => !measure.endsWith("_GATEWAYS");
+const poolOf = (values) => hasScope(values) ? values.pool : "";
+
 const NEW = { measure: "MEASURE_SEATS", pool: "", above: 90, holdTime: 300 };
 
 // A new rule, or another version of one. The site is {pools, rules}.
@@ -20,23 +24,26 @@ export function setRule({ pools, rules }, rule = NEW) {
       { name: "above", label: "Alert when above", kind: "number", value: `${rule.above}` },
       { name: "minutes", label: "For (minutes)", kind: "number", value: `${Math.round((rule.holdTime ?? 0) / 60)}` },
       {
-        name: "pool", label: "Scope", kind: "choice", value: rule.pool, isOptional: true,
+        name: "pool", label: "Scope", kind: "choice", value: rule.pool, isOptional: true, when: hasScope,
         choices: [["", "Entire site"], ...pools.map(({ name }) => [name, `Pool ${id(name)}`])]
       }
     ],
+    warnings: (values) => !hasScope(values) && values.above > 0
+      ? [`It takes ${Number(values.above) + 1} gateways to raise this. Alert when above 0 to hear of the first.`]
+      : [],
     request: (values) => {
-      const { measure, pool, above, minutes } = values;
+      const { measure, above, minutes } = values;
       const name = `notificationRules/${idOf(values)}`;
       // The call would replace it without a word.
       if (!rule.name && rules.some((other) => other.name === name)) {
         throw new Objection(`rule ${values.id} already exists; edit it or choose another ID`);
       }
-      return { rule: { name, measure, pool, above: Number(above), holdTime: `${minutes * 60}s` } };
+      return { rule: { name, measure, pool: poolOf(values), above: Number(above), holdTime: `${minutes * 60}s` } };
     },
     command: (values) => [
       "notification", "set", idOf(values), option("when", plain(values.measure, "MEASURE_")),
       option("above", Number(values.above)), option("for", `${Number(values.minutes)}m`),
-      optional("pool", id(values.pool))
+      optional("pool", id(poolOf(values)))
     ]
   };
 }

@@ -1,0 +1,86 @@
+// The settings of all pools, side by side.
+import { link } from "./address.js";
+import { ask } from "./api.js";
+import { offer, offers } from "./dialog.js";
+import { bdi, element, heading, remark, table } from "./dom.js";
+import { newPool } from "./drain.js";
+import { editPool, timeoutText } from "./pool-form.js";
+import { count, id, word } from "./words.js";
+
+/** @typedef {import("./pool-form.js").Pool} Pool */
+/** @typedef {import("./pool-form.js").Defaults} Defaults */
+
+// Applies where neither the pool nor the site has a value.
+const DEFAULT_SEATS = 250;
+
+/** @returns {Promise<Defaults>} */
+export async function read() {
+  const { site } = await ask("SiteService/GetSite");
+  return {
+    maxSessionsPerHost: site.maxSessionsPerHost || DEFAULT_SEATS,
+    disconnectedTimeout: site.disconnectedTimeout ?? 0,
+    lingerTimeout: site.lingerTimeout ?? 0
+  };
+}
+
+/**
+ * @param {Defaults} defaults
+ * @param {{ pools: Pool[], hasMorePools: boolean }} site
+ */
+export function show(defaults, { pools, hasMorePools }) {
+  const buttons = offers("PoolService/UpdatePool",
+    (/** @type {Pool} */ pool) => offer("Edit", editPool(pool, defaults)));
+  const wrapped = columns(defaults).map((column) => ({ ...column, kind: "wrapped" }));
+  return [
+    heading("Pools", offer("New pool", newPool())),
+    remark("Values marked “site” are inherited from the site. A host can have its own seats and timeouts."),
+    element("div", { class: "card" },
+      pools.length > 0
+        ? table("Pool settings", [...wrapped, buttons], pools, (/** @type {Pool} */ { name }) => name)
+        : remark("No pools yet."),
+      hasMorePools && remark("The site has more pools than this page shows."))
+  ];
+}
+
+/**
+ * @param {Defaults} defaults
+ * @returns {{ head: string, cell: (pool: Pool) => unknown }[]}
+ */
+function columns(defaults) {
+  const timeout = (/** @type {"disconnectedTimeout" | "lingerTimeout"} */ field) => (/** @type {Pool} */ pool) =>
+    pool[field] === null ? inherited(timeoutText(defaults[field])) : timeoutText(pool[field]);
+  return [
+    {
+      head: "Pool",
+      cell: ({ name, description }) => [
+        element("a", { href: link({ pool: id(name) }) }, id(name)),
+        description && element("small", null, bdi(description))
+      ]
+    },
+    { head: "Load balancing", cell: ({ method }) => word("BalancingMethod", method) },
+    { head: "Seats per host", cell: (pool) => seats(pool, defaults) },
+    {
+      head: "Sessions per user",
+      cell: ({ oneSessionPerUser, userSessionLimit }) => oneSessionPerUser ? "1" : userSessionLimit || "no limit"
+    },
+    { head: "Disconnected timeout", cell: timeout("disconnectedTimeout") },
+    { head: "Linger timeout", cell: timeout("lingerTimeout") },
+    { head: "Min. open hosts", cell: ({ minOpenHosts }) => count(minOpenHosts) }
+  ];
+}
+
+/**
+ * @param {Pool} pool
+ * @param {Defaults} defaults
+ */
+function seats({ dedicated, maxSessionsPerHost }, defaults) {
+  if (dedicated === "DEDICATION_USER" || dedicated === "DEDICATION_DEVICE") {
+    return "1 (dedicated)";
+  }
+  return maxSessionsPerHost > 0 ? count(maxSessionsPerHost) : inherited(count(defaults.maxSessionsPerHost));
+}
+
+/** @param {string} value */
+function inherited(value) {
+  return element("span", { class: "remark" }, `${value} (site)`);
+}
