@@ -3,6 +3,7 @@ package io.usher.core;
 import io.usher.core.command.Answer.CertificatePermitted;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.Registration;
@@ -36,6 +37,7 @@ record LogTimeStep(LogTime from, LogTime to, LogPosition position) {
     /** Their times are also in certificates, are covered by a hash, or were chosen by an administrator. */
     private static final List<Class<?>> FIXED = List.of(
             Enrollment.class,
+            GatewayCertificate.class,
             RevokedHolder.class,
             CertificatePermitted.class,
             AuditEntry.class,

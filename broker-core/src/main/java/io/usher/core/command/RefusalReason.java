@@ -11,6 +11,10 @@ public enum RefusalReason {
     /** The step is not due yet. */
     STEP_NOT_DUE,
     NOTIFICATION_RULE_NOT_FOUND,
+    /** Details: gateway. */
+    GATEWAY_NOT_FOUND,
+    /** Details: gateway. */
+    GATEWAY_IS_UP,
     /** The request id was used for another request. */
     REQUEST_ID_REUSED,
     /** The object was changed since the caller read it. */

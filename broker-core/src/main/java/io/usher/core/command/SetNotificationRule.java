@@ -10,6 +10,9 @@ public record SetNotificationRule(NotificationRuleId id, NotificationCondition c
 
     @Override
     public FeatureLevel needs() {
+        if (condition.measure().countsGateways()) {
+            return FeatureLevel.SECURITY;
+        }
         return condition.measure() == NotificationMeasure.STOPPED_SCHEDULES
                 ? FeatureLevel.THIRD
                 : FeatureLevel.REVISED_DECISIONS;

@@ -28,6 +28,7 @@ public final class Deciders {
             BindingDecider.COMMANDS,
             BrokerDecider.COMMANDS,
             FolderDecider.COMMANDS,
+            GatewayDecider.COMMANDS,
             HostDecider.COMMANDS,
             InventoryDecider.COMMANDS,
             JoinTokenDecider.COMMANDS,

@@ -71,7 +71,7 @@ public final class NotificationDecider {
                     Optional<PoolId> pool = rule.condition().pool();
                     PoolUsage usage =
                             known.computeIfAbsent(pool.map(PoolId::value).orElse(""), name -> decider.usage(pool));
-                    return !decider.review(rule, usage.measure(rule.condition()))
+                    return !decider.review(rule, decider.measure(rule.condition(), usage))
                             .isEmpty();
                 })
                 .map(NotificationRule::id)
@@ -80,10 +80,7 @@ public final class NotificationDecider {
 
     /** The current value of a condition's measure. Reads each host that it covers. */
     public static int measure(BrokerView view, NotificationCondition condition) {
-        Optional<PoolId> pool = condition.pool();
-        return pool.map(id -> PoolUsage.of(view, id))
-                .orElseGet(() -> PoolUsage.of(view))
-                .measure(condition);
+        return new NotificationDecider(view, view.applied().untaken(), view.now()).measure(condition);
     }
 
     private Ruling review(ReviewNotificationRule command) {
@@ -179,7 +176,21 @@ public final class NotificationDecider {
     }
 
     private int measure(NotificationCondition condition) {
-        return usage(condition.pool()).measure(condition);
+        return measure(condition, usage(condition.pool()));
+    }
+
+    /** The value that the condition compares with its threshold. */
+    private int measure(NotificationCondition condition, PoolUsage usage) {
+        return switch (condition.measure()) {
+            case SEATS -> usage.percent();
+            case SESSIONS -> (int) usage.sessions();
+            case LOST_HOSTS -> (int) usage.lostHosts();
+            case STOPPED_SCHEDULES -> (int) usage.stoppedSchedules();
+            case DOWN_GATEWAYS, EXPIRING_GATEWAYS ->
+                (int) view.security().gateways().stream()
+                        .filter(gateway -> condition.measure().counts(gateway, now))
+                        .count();
+        };
     }
 
     private PoolUsage usage(Optional<PoolId> pool) {

@@ -1,7 +1,6 @@
 package io.usher.core.decide;
 
 import io.usher.core.model.host.Host;
-import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
@@ -51,17 +50,8 @@ record PoolUsage(long hosts, long lostHosts, long seats, long seated, long sessi
                 stoppedSchedules + other.stoppedSchedules);
     }
 
-    /** The value that the condition compares with its threshold. */
-    int measure(NotificationCondition condition) {
-        return switch (condition.measure()) {
-            case SEATS -> percent();
-            case SESSIONS -> (int) sessions;
-            case LOST_HOSTS -> (int) lostHosts;
-            case STOPPED_SCHEDULES -> (int) stoppedSchedules;
-        };
-    }
-
-    private int percent() {
+    /** The taken seats as a percentage. */
+    int percent() {
         if (seats == 0) {
             return hosts == 0 ? 0 : (int) PERCENT;
         }

@@ -6,6 +6,7 @@ import io.usher.core.command.FoundSite;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.SetLogTime;
+import io.usher.core.command.UpdateBranding;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.decide.common.CommandTable;
@@ -25,6 +26,7 @@ final class SiteDecider {
             .on(FoundSite.class, SiteDecider::found)
             .on(RaiseFeatureLevel.class, SiteDecider::raise)
             .on(SetLogTime.class, (decider, command) -> decider.setTime())
+            .on(UpdateBranding.class, SiteDecider::updateBranding)
             .on(UpdateSecuritySettings.class, SiteDecider::updateSecurity)
             .on(UpdateSite.class, SiteDecider::update);
 
@@ -57,6 +59,10 @@ final class SiteDecider {
 
     private Ruling updateSecurity(UpdateSecuritySettings command) {
         return change(command.expected(), site -> site.with(command.security(), context.position()));
+    }
+
+    private Ruling updateBranding(UpdateBranding command) {
+        return change(command.expected(), site -> site.with(command.branding(), context.position()));
     }
 
     private Ruling change(Optional<LogPosition> expected, UnaryOperator<Site> change) {

@@ -26,7 +26,6 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
-import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownGroups;
@@ -178,18 +177,11 @@ public sealed interface Event {
         }
     }
 
-    /** A name has a challenge. */
-    record AcmeChallengeCreated(AcmeChallenge challenge) implements Event {
+    /** The facts about gateways and their ACME challenges. */
+    sealed interface GatewayEvent extends Event
+            permits AcmeChallengeCreated, AcmeChallengeRemoved, GatewayChanged, GatewayRemoved {
         @Override
-        public void accept(EventHandler handler) {
-            handler.handle(this);
-        }
-    }
-
-    /** The challenge of a name has ended. */
-    record AcmeChallengeRemoved(String name) implements Event {
-        @Override
-        public void accept(EventHandler handler) {
+        default void accept(EventHandler handler) {
             handler.handle(this);
         }
     }

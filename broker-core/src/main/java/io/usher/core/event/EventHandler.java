@@ -23,9 +23,7 @@ public interface EventHandler {
 
     void handle(Event.SignInEvent event);
 
-    void handle(Event.AcmeChallengeCreated event);
-
-    void handle(Event.AcmeChallengeRemoved event);
+    void handle(Event.GatewayEvent event);
 
     void handle(Event.SecondFactorsChanged event);
 

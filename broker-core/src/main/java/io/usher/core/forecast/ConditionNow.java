@@ -1,6 +1,8 @@
 package io.usher.core.forecast;
 
 import io.usher.core.decide.NotificationDecider;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.NotificationCondition;
@@ -14,21 +16,30 @@ import java.util.List;
  *
  * @param found value of the measure
  * @param lostHosts the first of the lost hosts, in order of id; empty for other measures
+ * @param gateways the first of the gateways that the measure counts, in order of name
  */
-public record ConditionNow(int found, List<HostId> lostHosts) {
+public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> gateways) {
 
     /** More names would not be read. */
-    public static final int MAX_HOSTS = 20;
+    public static final int MAX_NAMES = 20;
 
     public ConditionNow {
         lostHosts = List.copyOf(lostHosts);
+        gateways = List.copyOf(gateways);
     }
 
     /** Reads each host that the condition covers. */
     public static ConditionNow of(BrokerView view, NotificationCondition condition) {
         int found = NotificationDecider.measure(view, condition);
         if (condition.measure() != NotificationMeasure.LOST_HOSTS) {
-            return new ConditionNow(found, List.of());
+            return new ConditionNow(
+                    found,
+                    List.of(),
+                    view.security().gateways().stream()
+                            .filter(gateway -> condition.measure().counts(gateway, view.now()))
+                            .map(Gateway::id)
+                            .limit(MAX_NAMES)
+                            .toList());
         }
         Collection<Host> hosts = condition.pool().map(view::hostsOf).orElseGet(view::hosts);
         return new ConditionNow(
@@ -37,7 +48,8 @@ public record ConditionNow(int found, List<HostId> lostHosts) {
                         .filter(host -> !host.isUp())
                         .map(Host::id)
                         .sorted()
-                        .limit(MAX_HOSTS)
-                        .toList());
+                        .limit(MAX_NAMES)
+                        .toList(),
+                List.of());
     }
 }

@@ -9,9 +9,11 @@ import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.event.AccountsLinked;
 import io.usher.core.event.Event;
+import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.RotationChanged;
 import io.usher.core.event.SignInUnlocked;
 import io.usher.core.model.authority.Rotation;
+import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Action;
@@ -178,6 +180,8 @@ public final class AuditWriter {
                     Optional.empty());
         } else if (event instanceof RotationChanged e) {
             take(e.rotation());
+        } else if (event instanceof GatewayRemoved e) {
+            add("gateways/" + e.gateway(), "registered", "true", "");
         } else {
             takeOfHosts(event);
         }
@@ -192,10 +196,17 @@ public final class AuditWriter {
                 rotation.phase().name());
     }
 
-    /** A command changes either the security settings or the others. */
+    /** A command changes the branding, the security settings or the others. */
     private void take(Site site) {
-        if (site.securitySettings().equals(before.securitySettings())) {
-            differ("sites/" + site.id(), before.site(), Optional.of(site));
+        Branding branding = site.branding().orElse(Branding.NONE);
+        if (!branding.equals(before.branding())) {
+            differ("branding", Optional.of(before.branding()), Optional.of(branding));
+        } else if (site.securitySettings().equals(before.securitySettings())) {
+            // With a logo, the former site would be too large to keep for a revert.
+            differ(
+                    "sites/" + site.id(),
+                    before.site().map(old -> old.with(Branding.NONE, old.changed())),
+                    Optional.of(site.with(Branding.NONE, site.changed())));
         } else {
             differ("securitySettings", Optional.of(before.securitySettings()), Optional.of(site.securitySettings()));
         }
@@ -281,7 +292,7 @@ public final class AuditWriter {
     }
 
     private static String shown(String field, String value) {
-        return field.equals("settings.icon") ? Icon.readable(value) : shortened(value);
+        return field.equals("settings.icon") || field.equals("logo") ? Icon.readable(value) : shortened(value);
     }
 
     private static String shortened(String text) {

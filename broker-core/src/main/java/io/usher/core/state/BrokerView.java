@@ -4,6 +4,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
@@ -77,6 +78,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
     /** The security settings; the defaults before the site is founded. */
     default SecuritySettings securitySettings() {
         return site().map(Site::securitySettings).orElse(SecuritySettings.DEFAULTS);
+    }
+
+    /** The branding of the portal. */
+    default Branding branding() {
+        return site().flatMap(Site::branding).orElse(Branding.NONE);
     }
 
     /** Whether a sign-in has shown a second factor, or needs none. Until then it does not count. */

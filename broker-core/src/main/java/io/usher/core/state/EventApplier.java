@@ -1,8 +1,6 @@
 package io.usher.core.state;
 
 import io.usher.core.event.Event;
-import io.usher.core.event.Event.AcmeChallengeCreated;
-import io.usher.core.event.Event.AcmeChallengeRemoved;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.BindingRemoved;
@@ -12,6 +10,7 @@ import io.usher.core.event.Event.CursorMoved;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.FolderChanged;
 import io.usher.core.event.Event.FolderDeleted;
+import io.usher.core.event.Event.GatewayEvent;
 import io.usher.core.event.Event.GroupsForgotten;
 import io.usher.core.event.Event.GroupsLearned;
 import io.usher.core.event.Event.HostChanged;
@@ -206,13 +205,8 @@ final class EventApplier implements EventHandler {
     }
 
     @Override
-    public void handle(AcmeChallengeCreated event) {
-        state.security.acmeChallenges.put(event.challenge().name(), event.challenge());
-    }
-
-    @Override
-    public void handle(AcmeChallengeRemoved event) {
-        state.security.acmeChallenges.remove(event.name());
+    public void handle(GatewayEvent event) {
+        state.security.apply(event);
     }
 
     @Override

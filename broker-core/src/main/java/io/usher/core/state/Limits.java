@@ -20,6 +20,8 @@ public final class Limits {
     public static final int REVOKED_HOLDERS = 1_000;
     /** Names that ACME CAs validate at the same time. */
     public static final int ACME_CHALLENGES = 100;
+    /** Gateways that have registered. */
+    public static final int GATEWAYS = 256;
 
     /** Enrollments of each kind: the largest number of hosts, and four times as many that were replaced lately. */
     public static final int ENROLLMENTS = 100_000;

@@ -1,12 +1,18 @@
 package io.usher.core.state;
 
 import io.usher.core.event.AccountsLinked;
+import io.usher.core.event.AcmeChallengeCreated;
+import io.usher.core.event.AcmeChallengeRemoved;
 import io.usher.core.event.BrowserForgotten;
 import io.usher.core.event.BrowserLearned;
 import io.usher.core.event.Event;
+import io.usher.core.event.GatewayChanged;
+import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.SignInChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
@@ -45,11 +51,13 @@ final class Security implements SecurityView {
     private final UserTable<LinkedAccount> linkedAccounts = new UserTable<>();
     final EnrollmentTable enrollments = new EnrollmentTable();
     final RotationTable rotations = new RotationTable();
-    final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
+    private final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
+    private final SortedMap<GatewayId, Gateway> gateways = new TreeMap<>();
     final FactorTables factors = new FactorTables();
 
     void restore(SecurityImage image) {
         image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
+        image.gateways().forEach(gateway -> gateways.put(gateway.id(), gateway));
         roles = new RoleTable(image.roles(), image.revoked(), roles.strict());
         joinTokens.clear();
         image.joinTokens().forEach(this::put);
@@ -76,6 +84,7 @@ final class Security implements SecurityView {
                 List.copyOf(linkedAccounts.all()),
                 enrollments.all(),
                 List.copyOf(acmeChallenges.values()),
+                List.copyOf(gateways.values()),
                 factors.image(),
                 rotations.image());
     }
@@ -112,6 +121,18 @@ final class Security implements SecurityView {
         } else if (event instanceof AccountsLinked e) {
             e.removed().forEach(linkedAccounts::remove);
             e.added().ifPresent(linkedAccounts::put);
+        }
+    }
+
+    void apply(Event.GatewayEvent event) {
+        if (event instanceof GatewayChanged e) {
+            gateways.put(e.gateway().id(), e.gateway());
+        } else if (event instanceof GatewayRemoved e) {
+            gateways.remove(e.gateway());
+        } else if (event instanceof AcmeChallengeCreated e) {
+            acmeChallenges.put(e.challenge().name(), e.challenge());
+        } else if (event instanceof AcmeChallengeRemoved e) {
+            acmeChallenges.remove(e.name());
         }
     }
 
@@ -190,6 +211,16 @@ final class Security implements SecurityView {
     @Override
     public Optional<AcmeChallenge> acmeChallenge(String name) {
         return Optional.ofNullable(acmeChallenges.get(name));
+    }
+
+    @Override
+    public Collection<Gateway> gateways() {
+        return gateways.values();
+    }
+
+    @Override
+    public Optional<Gateway> gateway(GatewayId id) {
+        return Optional.ofNullable(gateways.get(id));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.usher.core.state;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param linkedAccounts in order of id
  * @param enrollments in order of purpose, name and key
  * @param acmeChallenges in order of name
+ * @param gateways in order of name
  * @param rotation of the site's CAs
  */
 public record SecurityImage(
@@ -46,6 +48,7 @@ public record SecurityImage(
         @AddedLater(level = 4) List<LinkedAccount> linkedAccounts,
         @AddedLater(level = 4) List<Enrollment> enrollments,
         @AddedLater(level = 4) List<AcmeChallenge> acmeChallenges,
+        @AddedLater(level = 4) List<Gateway> gateways,
         @AddedLater(level = 4) FactorImage factors,
         @AddedLater(level = 4) RotationImage rotation) {
 
@@ -62,6 +65,7 @@ public record SecurityImage(
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             FactorImage.EMPTY,
             RotationImage.NONE);
 
@@ -69,6 +73,7 @@ public record SecurityImage(
         roles = List.copyOf(roles);
         audit = List.copyOf(audit);
         acmeChallenges = List.copyOf(acmeChallenges);
+        gateways = List.copyOf(gateways);
         joinTokens = List.copyOf(joinTokens);
         revoked = List.copyOf(revoked);
         signIns = List.copyOf(signIns);
@@ -92,6 +97,7 @@ public record SecurityImage(
                 linkedAccounts,
                 enrollments,
                 List.of(),
+                gateways,
                 factors.withoutTokens(),
                 RotationImage.NONE);
     }
@@ -113,6 +119,7 @@ public record SecurityImage(
                 linkedAccounts,
                 enrollments,
                 acmeChallenges,
+                gateways,
                 factors,
                 rotation);
     }

@@ -1,6 +1,8 @@
 package io.usher.core.state;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
@@ -55,6 +57,12 @@ public interface SecurityView {
 
     /** The ACME challenge of a name; it may have expired. */
     Optional<AcmeChallenge> acmeChallenge(String name);
+
+    /** Live view of the gateways, in order of name. */
+    Collection<Gateway> gateways();
+
+    /** A gateway that has registered. */
+    Optional<Gateway> gateway(GatewayId id);
 
     /** The second factors of users and sign-ins. */
     FactorView secondFactors();

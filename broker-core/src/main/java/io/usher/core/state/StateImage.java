@@ -105,8 +105,14 @@ public record StateImage(
         }
         StateImageBuilder image = new StateImageBuilder(this);
         image.applied = new LogPosition(revision, 0);
-        image.site = site.map(old ->
-                new Site(id, old.displayName(), old.settings(), old.featureLevel(), old.security(), old.changed()));
+        image.site = site.map(old -> new Site(
+                id,
+                old.displayName(),
+                old.settings(),
+                old.featureLevel(),
+                old.security(),
+                old.branding(),
+                old.changed()));
         image.brokers = List.of();
         image.security = secured.withoutTokens();
         image.sessions = sessions.stream()

@@ -1,10 +1,14 @@
 package io.usher.core.history;
 
 import io.usher.core.event.AccountsLinked;
+import io.usher.core.event.AcmeChallengeCreated;
+import io.usher.core.event.AcmeChallengeRemoved;
 import io.usher.core.event.BrowserForgotten;
 import io.usher.core.event.BrowserLearned;
 import io.usher.core.event.Event;
 import io.usher.core.event.EventHandler;
+import io.usher.core.event.GatewayChanged;
+import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.RenewalConfirmed;
 import io.usher.core.event.RotationChanged;
 import io.usher.core.event.SignInChanged;
@@ -13,6 +17,8 @@ import io.usher.core.model.authority.RenewedKey;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.factor.SignInFactor;
 import io.usher.core.model.factor.UserFactors;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.security.AcmeChallenge;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
@@ -55,9 +61,11 @@ abstract class NaiveSecurity implements EventHandler {
     private Optional<Rotation> rotation;
     private final List<RenewedKey> renewed;
     private final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
+    private final SortedMap<GatewayId, Gateway> gateways = new TreeMap<>();
 
     NaiveSecurity(SecurityImage image) {
         image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
+        image.gateways().forEach(gateway -> gateways.put(gateway.id(), gateway));
         roles = new ArrayList<>(image.roles());
         audit = new ArrayList<>(image.audit());
         revoked = new ArrayList<>(image.revoked());
@@ -94,6 +102,7 @@ abstract class NaiveSecurity implements EventHandler {
                 linkedAccounts,
                 enrollments,
                 List.copyOf(acmeChallenges.values()),
+                List.copyOf(gateways.values()),
                 new FactorImage(List.copyOf(userFactors.values()), List.copyOf(signInFactors.values())),
                 new RotationImage(rotation, renewed));
     }
@@ -105,13 +114,16 @@ abstract class NaiveSecurity implements EventHandler {
     }
 
     @Override
-    public void handle(Event.AcmeChallengeCreated event) {
-        acmeChallenges.put(event.challenge().name(), event.challenge());
-    }
-
-    @Override
-    public void handle(Event.AcmeChallengeRemoved event) {
-        acmeChallenges.remove(event.name());
+    public void handle(Event.GatewayEvent event) {
+        if (event instanceof GatewayChanged e) {
+            gateways.put(e.gateway().id(), e.gateway());
+        } else if (event instanceof GatewayRemoved e) {
+            gateways.remove(e.gateway());
+        } else if (event instanceof AcmeChallengeCreated e) {
+            acmeChallenges.put(e.challenge().name(), e.challenge());
+        } else if (event instanceof AcmeChallengeRemoved e) {
+            acmeChallenges.remove(e.name());
+        }
     }
 
     @Override

@@ -4,12 +4,14 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UnlockSignIn;
 import io.usher.core.command.UpdateSignIn;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.security.ProviderAccount;
+import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInMethod;
@@ -35,7 +37,9 @@ final class SignInCommands {
                 .map(Session::id)
                 .findFirst()
                 .orElse(new SessionId(new LogPosition(1, 0)));
-        return new RecordLogon(session, "cn:m1", chance.percent(50));
+        return chance.percent(50)
+                ? new RecordLogon(session, "cn:m1", chance.percent(50))
+                : new RecordShadow(session, "user:helga", chance.percent(50), ShadowOutcome.ACCEPTED);
     }
 
     Command next() {

@@ -60,6 +60,16 @@ class LimitsTest {
     }
 
     @Test
+    void limitsTheNumberOfGateways() {
+        stage.tell("FoundSite id=bremen featureLevel=4");
+        for (int n = 0; n < Limits.GATEWAYS; n++) {
+            assertFits(stage.tell("RegisterGateway version=1 id=gw" + n));
+        }
+        assertTooMany(stage.tell("RegisterGateway version=1 id=one-more"), "gateways", Limits.GATEWAYS);
+        assertFits(stage.tell("RegisterGateway version=2 id=gw0"));
+    }
+
+    @Test
     void hasRoomForAHundredAcmeChallenges() {
         stage.tell("FoundSite id=bremen featureLevel=4");
         String create = "CreateAcmeChallenge digest=" + "a".repeat(64) + " name=";

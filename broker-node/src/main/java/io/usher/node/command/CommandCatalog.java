@@ -26,6 +26,7 @@ import io.usher.node.cli.session.SessionCommand;
 import io.usher.node.cli.settings.ApplyCommand;
 import io.usher.node.cli.settings.ExportCommand;
 import io.usher.node.cli.site.AuditCommand;
+import io.usher.node.cli.site.BrandingCommand;
 import io.usher.node.cli.site.BrokerCommand;
 import io.usher.node.cli.site.CertificateCommand;
 import io.usher.node.cli.site.ClusterCommand;
@@ -89,6 +90,7 @@ final class CommandCatalog {
                     new Entry("cluster", ClusterCommand.class, "Show the health of the brokers"),
                     new Entry("backup", BackupCommand.class, "Save, verify or restore a backup"),
                     new Entry("schedule", ScheduleCommand.class, "Schedule maintenance of pools"),
+                    new Entry("branding", BrandingCommand.class, "Set the portal's name, logo, color and notices"),
                     new Entry("notification", NotificationCommand.class, "Get notified of full pools and lost hosts"),
                     new Entry("scaling", ScalingCommand.class, "Show advice on adding or removing hosts")),
             group(

@@ -31,6 +31,7 @@ import io.usher.core.command.LeaveQueue;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
+import io.usher.core.command.RemoveGateway;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
@@ -43,6 +44,7 @@ import io.usher.core.command.SignOutUser;
 import io.usher.core.command.SkipRenewals;
 import io.usher.core.command.StartRotation;
 import io.usher.core.command.UnlockSignIn;
+import io.usher.core.command.UpdateBranding;
 import io.usher.core.command.UpdateBroker;
 import io.usher.core.command.UpdateFolder;
 import io.usher.core.command.UpdateHost;
@@ -82,6 +84,7 @@ import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
+import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
@@ -164,6 +167,7 @@ class CommandCompletenessTest {
                         new NotificationGrpc(calls),
                         new ResourceGrpc(calls),
                         new FolderGrpc(calls),
+                        new GatewayGrpc(calls),
                         new SettingsGrpc(calls),
                         new HostGrpc(calls, watches),
                         new SessionGrpc(calls, tickets, watches),
@@ -182,6 +186,7 @@ class CommandCompletenessTest {
         send("site update --display-name Test", UpdateSite.class);
         send("site upgrade --yes", RaiseFeatureLevel.class);
         send("security update --strict", UpdateSecuritySettings.class);
+        send("branding update --title Example", UpdateBranding.class);
         send("role grant operator cn:alice", GrantRole.class);
         send("role revoke operator cn:alice --yes", RevokeRole.class);
         send("pool create office", CreatePool.class);
@@ -211,6 +216,7 @@ class CommandCompletenessTest {
         broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         send("notification set lost --when lost-hosts", SetNotificationRule.class);
         send("notification delete lost --yes", DeleteNotificationRule.class);
+        send("gateway remove gw1 --yes", RemoveGateway.class);
         send("token create broker", CreateJoinToken.class);
         send("certificate revoke host h1 --yes", RevokeCertificates.class);
         send("console --url https://portal", CreateSignIn.class);

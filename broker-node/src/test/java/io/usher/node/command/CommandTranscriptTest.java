@@ -117,6 +117,10 @@ class CommandTranscriptTest {
             broker.sleep(DurationText.parse(words.get(1)));
             return List.of("");
         }
+        if (words.get(0).equals("register-gateways")) {
+            SampleGateways.register(broker);
+            return List.of("");
+        }
         int end = words.contains(">") ? words.indexOf(">") : words.size();
         Run run = words.contains("^C")
                 ? interrupted(() -> run(broker, words.subList(1, words.indexOf("^C"))))

@@ -14,16 +14,19 @@ import io.usher.core.command.ExpireQueue;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.KeepWaiting;
+import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.PromoteBroker;
 import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.command.RecordDelivery;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterBroker;
+import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.RemoveBroker;
 import io.usher.core.command.RenewCertificate;
@@ -48,6 +51,8 @@ import io.usher.core.model.factor.Credential;
 import io.usher.core.model.factor.FactorAttempt;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
@@ -55,6 +60,7 @@ import io.usher.core.model.notification.NotificationRuleId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.session.Fence;
@@ -126,6 +132,13 @@ final class CommandsWithoutVerb {
                             ""),
                     "a portal, when a person adds one"),
             Map.entry(new RecordLogon(new SessionId(new LogPosition(9, 0)), "cn:m1", true), "a portal, at a logon"),
+            Map.entry(
+                    new RecordShadow(new SessionId(new LogPosition(9, 0)), "user:helga", true, ShadowOutcome.DECLINED),
+                    "a portal, for the help desk"),
+            Map.entry(
+                    new RegisterGateway(new GatewayId("gw1"), new GatewayProfile("1", "", List.of(), List.of()), false),
+                    "a gateway"),
+            Map.entry(new MarkGatewayDown(new GatewayId("gw1")), "the primary, when a gateway is silent"),
             Map.entry(new DeleteSignIn("a".repeat(64)), "a portal, when a person signs out"),
             Map.entry(
                     new UpdateSignIn("a".repeat(64), UpdateSignIn.Step.USE, List.of(), ""),

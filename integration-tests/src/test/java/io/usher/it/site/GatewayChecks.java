@@ -49,6 +49,23 @@ record GatewayChecks(SetUpSite site) {
                 .doesNotContainKey("strict-transport-security");
     }
 
+    void bothAreListedWithTheirCertificates() {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(site.usher("gateway list"))
+                        .containsPattern("m1 +UP .*\\(\\w+\\)")
+                        .containsPattern("m2 +UP .*\\(\\w+\\)"));
+    }
+
+    /** The brokers may have to elect a primary first, which then waits for the whole timeout. */
+    void theFirstIsReportedAsDown() throws Exception {
+        await().atMost(LIMIT.multipliedBy(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(site.usher("gateway list"))
+                        .containsPattern("m1 +DOWN")
+                        .containsPattern("m2 +UP"));
+        assertThat(site.usher("cluster status")).contains("gateway m1 has not reported since");
+    }
+
     private URI portal() throws Exception {
         return URI.create("https://" + site.portal("m1") + "/");
     }

@@ -174,6 +174,7 @@ class SecurityIT {
         secondFactor.enrollOnceAt("m1");
         secondFactor.awaitKeyAt("m2");
         secondFactor.useACodeAt("m1");
+        new GatewayChecks(site).bothAreListedWithTheirCertificates();
 
         site.machine("m1").kill();
 
@@ -190,6 +191,7 @@ class SecurityIT {
         assertThat(host.usher("host leave --yes --root " + host.root())).contains("remove host h1 from the site");
         assertThat(site.usher("host list -o name")).doesNotContain("h1");
         assertThat(host.root().resolve("etc/xrdp/xrdp.ini")).content().contains("port=3389\n");
+        new GatewayChecks(site).theFirstIsReportedAsDown();
         new RejoinChecks(site).aBrokerLeavesOnlyIfTheSiteCanDoWithoutIt();
     }
 }

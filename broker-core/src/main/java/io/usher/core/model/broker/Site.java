@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param displayName free text for people, at most 512 characters
  * @param featureLevel limits the commands in the log of the site
  * @param security empty while the site has the default security settings
+ * @param branding empty while the site has none
  * @param changed position of the latest change; serves as the etag
  */
 public record Site(
@@ -24,6 +25,7 @@ public record Site(
         SiteSettings settings,
         @AddedLater(level = 2) FeatureLevel featureLevel,
         @AddedLater(level = 4) Optional<SecuritySettings> security,
+        @AddedLater(level = 4) Optional<Branding> branding,
         LogPosition changed)
         implements Former {
 
@@ -33,7 +35,7 @@ public record Site(
 
     /** A site with the default security settings. */
     public Site(SiteId id, String displayName, SiteSettings settings, FeatureLevel featureLevel, LogPosition changed) {
-        this(id, displayName, settings, featureLevel, Optional.empty(), changed);
+        this(id, displayName, settings, featureLevel, Optional.empty(), Optional.empty(), changed);
     }
 
     public SecuritySettings securitySettings() {
@@ -43,16 +45,22 @@ public record Site(
     /** The site with other security settings. */
     public Site with(SecuritySettings newSecurity, LogPosition position) {
         Optional<SecuritySettings> own = Optional.of(newSecurity).filter(not(SecuritySettings.DEFAULTS::equals));
-        return new Site(id, displayName, settings, featureLevel, own, position);
+        return new Site(id, displayName, settings, featureLevel, own, branding, position);
+    }
+
+    /** The site with another branding. */
+    public Site with(Branding newBranding, LogPosition position) {
+        Optional<Branding> own = Optional.of(newBranding).filter(not(Branding.NONE::equals));
+        return new Site(id, displayName, settings, featureLevel, security, own, position);
     }
 
     /** The site with other settings. */
     public Site with(String newName, SiteSettings newSettings, LogPosition position) {
-        return new Site(id, newName, newSettings, featureLevel, security, position);
+        return new Site(id, newName, newSettings, featureLevel, security, branding, position);
     }
 
     /** The site at another feature level. */
     public Site with(FeatureLevel newLevel, LogPosition position) {
-        return new Site(id, displayName, settings, newLevel, security, position);
+        return new Site(id, displayName, settings, newLevel, security, branding, position);
     }
 }

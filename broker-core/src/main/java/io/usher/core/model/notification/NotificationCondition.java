@@ -28,6 +28,9 @@ public record NotificationCondition(NotificationMeasure measure, Optional<PoolId
         boolean isPercentage = measure == NotificationMeasure.SEATS;
         Range.require("threshold of a notification", above, 0, isPercentage ? MAX_PERCENT : MAX_COUNT);
         Range.require("hold time of a notification", hold, Duration.ZERO, MAX_HOLD);
+        if (measure.countsGateways() && pool.isPresent()) {
+            throw new IllegalArgumentException("gateways belong to no pool; leave the pool out");
+        }
     }
 
     /**

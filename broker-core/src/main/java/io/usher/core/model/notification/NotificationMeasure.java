@@ -1,5 +1,8 @@
 package io.usher.core.model.notification;
 
+import io.usher.core.model.LogTime;
+import io.usher.core.model.gateway.Gateway;
+
 /** The measure of a notification rule, for one pool or for the whole site. */
 public enum NotificationMeasure {
     /**
@@ -11,6 +14,21 @@ public enum NotificationMeasure {
     SESSIONS,
     /** Lost hosts. */
     LOST_HOSTS,
-    /** Schedules whose latest occurrence was given up, since too few hosts would have stayed open. */
-    STOPPED_SCHEDULES
+    /** Schedules whose latest occurrence was aborted. */
+    STOPPED_SCHEDULES,
+    /** Gateways that are down or stopped. */
+    DOWN_GATEWAYS,
+    /** Running gateways with a certificate that is about to expire. */
+    EXPIRING_GATEWAYS;
+
+    public boolean countsGateways() {
+        return this == DOWN_GATEWAYS || this == EXPIRING_GATEWAYS;
+    }
+
+    /** Whether this measure counts the gateway. */
+    public boolean counts(Gateway gateway, LogTime now) {
+        return (this == DOWN_GATEWAYS && !gateway.isUp())
+                || (this == EXPIRING_GATEWAYS
+                        && !gateway.expiringCertificates(now).isEmpty());
+    }
 }

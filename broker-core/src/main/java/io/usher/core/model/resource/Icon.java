@@ -1,8 +1,5 @@
 package io.usher.core.model.resource;
 
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -29,12 +26,11 @@ public record Icon(String value) {
             "code",
             "database");
 
-    private static final String DATA_URL = "data:image/png;base64,";
-    private static final byte[] SIGNATURE = HexFormat.of().parseHex("89504e470d0a1a0a");
+    private static final String DATA_URL = PngDataUrl.PREFIX;
 
     public Icon {
         if (value.startsWith(DATA_URL)) {
-            requirePng(decoded(value));
+            PngDataUrl.require(value, MAX_BYTES, "96 by 96");
         } else if (!BUILT_IN.contains(value)) {
             throw new IllegalArgumentException(
                     "must be one of " + String.join(", ", BUILT_IN) + ", or " + DATA_URL + " followed by a PNG image");
@@ -51,23 +47,5 @@ public record Icon(String value) {
     @Override
     public String toString() {
         return value;
-    }
-
-    private static byte[] decoded(String url) {
-        try {
-            return Base64.getDecoder().decode(url.substring(DATA_URL.length()));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("must have base64 after " + DATA_URL + " found other characters", e);
-        }
-    }
-
-    private static void requirePng(byte[] picture) {
-        if (picture.length > MAX_BYTES) {
-            throw new IllegalArgumentException("must have at most " + MAX_BYTES + " bytes, found " + picture.length
-                    + "; 96 by 96 pixels are enough");
-        }
-        if (!Arrays.equals(SIGNATURE, Arrays.copyOf(picture, SIGNATURE.length))) {
-            throw new IllegalArgumentException("must be a PNG image");
-        }
     }
 }

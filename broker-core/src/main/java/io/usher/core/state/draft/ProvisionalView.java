@@ -6,6 +6,8 @@ import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.Notification;
@@ -313,6 +315,16 @@ final class ProvisionalView implements Draft {
         @Override
         public Optional<AcmeChallenge> acmeChallenge(String name) {
             return before.acmeChallenge(name);
+        }
+
+        @Override
+        public Collection<Gateway> gateways() {
+            return before.gateways();
+        }
+
+        @Override
+        public Optional<Gateway> gateway(GatewayId id) {
+            return before.gateway(id);
         }
 
         @Override

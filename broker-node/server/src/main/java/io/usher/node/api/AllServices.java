@@ -3,6 +3,7 @@ package io.usher.node.api;
 import io.grpc.BindableService;
 import io.usher.node.api.acme.AcmeGrpc;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.watch.WatchStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class AllServices {
         all.add(new RoleGrpc(calls));
         all.add(new AuditGrpc(calls));
         all.add(new AcmeGrpc(calls));
+        all.add(new GatewayGrpc(calls));
         all.add(new PoolGrpc(calls));
         all.add(new ScheduleGrpc(calls));
         all.add(new NotificationGrpc(calls));

@@ -11,6 +11,7 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.api.gateway.GatewayWarnings;
 import io.usher.node.api.mapping.ReplicaStatusMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.membership.BrokerFacts;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Serves the gRPC service for leadership and health of the brokers. Never waits for a quorum. */
 public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -155,7 +157,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setFeatureLevel(known.featureLevel().value())
                     .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
                     .addAllWarnings(ClusterWarnings.of(all, known.disabled()))
-                    .addAllWarnings(known.securityWarnings())
+                    .addAllWarnings(known.warnings())
                     .build();
         }
     }
@@ -192,7 +194,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** Reads the site's settings from the state of the asked broker. */
-    private record Known(FeatureLevel featureLevel, List<String> disabled, List<String> securityWarnings) {
+    private record Known(FeatureLevel featureLevel, List<String> disabled, List<String> warnings) {
 
         static Known of(BrokerView view) {
             return new Known(
@@ -201,7 +203,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .filter(broker -> !broker.settings().enabled())
                             .map(broker -> broker.id().value())
                             .toList(),
-                    SecurityWarnings.of(view));
+                    Stream.concat(GatewayWarnings.of(view).stream(), SecurityWarnings.of(view).stream())
+                            .toList());
         }
     }
 

@@ -16,12 +16,16 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.SiteMapping;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.security.SecuritySettingsKind;
+import io.usher.proto.v1.GetBrandingRequest;
+import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.GetSecuritySettingsResponse;
 import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.GetSiteResponse;
 import io.usher.proto.v1.Site;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UpdateBrandingRequest;
+import io.usher.proto.v1.UpdateBrandingResponse;
 import io.usher.proto.v1.UpdateSecuritySettingsRequest;
 import io.usher.proto.v1.UpdateSecuritySettingsResponse;
 import io.usher.proto.v1.UpdateSiteRequest;
@@ -105,6 +109,32 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
                     .thenApply(updated -> UpdateSecuritySettingsResponse.newBuilder()
                             .setHeader(updated.header())
                             .setSecuritySettings(updated.object())
+                            .build());
+        });
+    }
+
+    @Override
+    public void getBranding(GetBrandingRequest request, StreamObserver<GetBrandingResponse> observer) {
+        calls.answer(
+                observer,
+                call -> call.read(request.getConsistency(), new BrandingKind()::find)
+                        .thenApply(found -> GetBrandingResponse.newBuilder()
+                                .setHeader(call.header(found))
+                                .setBranding(found.value()
+                                        .orElseThrow(() -> ApiException.of(NOT_FOUNDED))
+                                        .object())
+                                .build()));
+    }
+
+    @Override
+    public void updateBranding(UpdateBrandingRequest request, StreamObserver<UpdateBrandingResponse> observer) {
+        calls.answer(request, observer, call -> {
+            FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
+            var requested = Update.Request.of(checks, request.getBranding(), request.getUpdateMask());
+            return checks.result(() -> Update.run(call, new BrandingKind(), requested.get(), request.getRequestId()))
+                    .thenApply(updated -> UpdateBrandingResponse.newBuilder()
+                            .setHeader(updated.header())
+                            .setBranding(updated.object())
                             .build());
         });
     }

@@ -98,6 +98,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         Reviewer scaling = new Reviewer(
                 term, broker, (view, now) -> DueScaling.isDue(view, now) ? List.of(new ReviewScaling()) : List.of());
         Reviewer notifications = new Reviewer(term, broker, DueNotifications::of);
+        Reviewer gateways = new Reviewer(term, broker, new OverdueGateways(clock));
         SiteFounder founder = new SiteFounder(term, broker, site);
         List<Future<?>> timers = List.of(
                 repeat("leadership", lead::tick, LEAD_TICK),
@@ -108,6 +109,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
                 repeat("the queue", queue::tick, QUEUE_TICK),
                 repeat("schedules", schedules::tick, SCHEDULE_TICK),
                 repeat("scaling", scaling::tick, SCALING_TICK),
+                repeat("gateways", gateways::tick, NOTIFICATION_TICK),
                 repeat("notifications", notifications::tick, NOTIFICATION_TICK));
         tasks = Optional.of(new TermTasks(term, hosts, loads, timers));
         LOG.info("tasks of the primary start, term={}", term.number());

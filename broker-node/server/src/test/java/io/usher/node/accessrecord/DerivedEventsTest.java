@@ -8,6 +8,7 @@ import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.RemoveHost;
@@ -24,6 +25,7 @@ import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInMethod;
@@ -64,6 +66,7 @@ class DerivedEventsTest {
                         event.kind().name(),
                         event.who().user(),
                         event.who().address(),
+                        event.kind() == AccessKind.SHADOW ? event.who().client() : "",
                         event.what().resource(),
                         event.what().host(),
                         event.detail(),
@@ -167,6 +170,15 @@ class DerivedEventsTest {
         log.commit(new RecordLogon(session, "cn:m1", true));
 
         assertThat(events()).endsWith("LOGON anna 192.0.2.1 desktop h1 one-time-password");
+    }
+
+    @Test
+    void aRequestToSeeASessionNamesWhoAsked() {
+        log.connect("anna", "desktop", "192.0.2.1");
+        SessionId session = log.view().sessionsOf(new UserName("anna")).get(0).id();
+        log.commit(new RecordShadow(session, "user:helga", true, ShadowOutcome.DECLINED));
+
+        assertThat(events()).endsWith("SHADOW anna user:helga desktop h1 control-declined");
     }
 
     @Test

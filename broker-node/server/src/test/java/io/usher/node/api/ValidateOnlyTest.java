@@ -18,10 +18,13 @@ import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
+import io.usher.core.command.RegisterGateway;
 import io.usher.core.model.authority.NewAuthorities;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.security.SignInClaims;
@@ -67,6 +70,7 @@ class ValidateOnlyTest {
             Map.entry("Replay", "it changes nothing"),
             Map.entry("CreateSignIn", "it changes no setting, and is over after a day"),
             Map.entry("CreateAcmeChallenge", "it changes no setting, and is over after two minutes"),
+            Map.entry("RegisterGateway", "it changes no setting"),
             Map.entry("DeleteAcmeChallenge", "it cannot be refused"),
             Map.entry("CreateChallenge", "it changes no setting"),
             Map.entry("VerifySecondFactor", "a trial would be a guess that is not counted"),
@@ -151,6 +155,10 @@ class ValidateOnlyTest {
     private void changeWhatNeedsTheHighestLevel() {
         api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         change("UpdateSecuritySettings", "security_settings { strict: true }");
+        change("UpdateBranding", "branding { title: 'Example' }");
+        api.broker.apply(
+                new RegisterGateway(new GatewayId("gw1"), new GatewayProfile("1", "", List.of(), List.of()), true));
+        change("RemoveGateway", "name: 'gateways/gw1'");
         change("AddHost", "host_id: 'win7' host { pool: 'pools/office' agentless_address: 'win7:3389' }");
         change("CreatePool", "pool_id: 'spare'");
         change("MoveHost", "name: 'hosts/win7' pool: 'pools/spare'");

@@ -40,5 +40,7 @@ public final class GatewayLeaveCommand extends LeaveCommand {
         out.println();
         out.println("This machine is no longer a gateway. Its key stays valid until an administrator runs:");
         out.println("  usher certificate revoke gateway " + name);
+        out.println("The site reports it as down until an administrator runs:");
+        out.println("  usher gateway remove " + name);
     }
 }

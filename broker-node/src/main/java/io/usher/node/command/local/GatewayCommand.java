@@ -1,5 +1,7 @@
 package io.usher.node.command.local;
 
+import io.usher.node.cli.site.GatewayListCommand;
+import io.usher.node.cli.site.GatewayRemoveCommand;
 import io.usher.node.command.leave.GatewayLeaveCommand;
 import io.usher.node.command.setup.GatewayJoinCommand;
 import io.usher.node.command.setup.InstallCertificateCommand;
@@ -12,7 +14,13 @@ import picocli.CommandLine.Command;
 /** Runs a gateway for ordinary RDP clients. */
 @Command(
         name = "gateway",
-        subcommands = {GatewayJoinCommand.class, InstallCertificateCommand.class, GatewayLeaveCommand.class},
+        subcommands = {
+            GatewayJoinCommand.class,
+            InstallCertificateCommand.class,
+            GatewayLeaveCommand.class,
+            GatewayListCommand.class,
+            GatewayRemoveCommand.class
+        },
         description = {
             "Run a gateway until SIGTERM stops it. It serves the portal for browsers, and ordinary RDP clients.",
             "Flags override the environment, which overrides the file."

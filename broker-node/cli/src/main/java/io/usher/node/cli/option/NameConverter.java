@@ -63,6 +63,12 @@ public abstract class NameConverter implements ITypeConverter<String> {
         }
     }
 
+    public static final class Gateway extends NameConverter {
+        Gateway() {
+            super("gateway", "gateways");
+        }
+    }
+
     public static final class Pool extends NameConverter {
         Pool() {
             super("pool", "pools");

@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
         name = "notification",
         mixinStandardHelpOptions = true,
         description = {
-            "Manage notifications about full pools and lost hosts. One is sent when a problem starts and one when"
-                    + " it is resolved.",
+            "Manage notifications about full pools, lost hosts and gateways. One is sent when a problem starts and"
+                    + " one when it is resolved.",
             "The configuration of each broker says where they go: see 'usher config sample server'."
         },
         subcommands = {
@@ -64,8 +64,11 @@ public final class NotificationCommand extends CommandGroup {
             })
     static final class SetRule extends ChangeCommand {
         /** Measures whose default threshold is 0. */
-        private static final Set<Measure> OF_NOTHING =
-                Set.of(Measure.MEASURE_LOST_HOSTS, Measure.MEASURE_STOPPED_SCHEDULES);
+        private static final Set<Measure> OF_NOTHING = Set.of(
+                Measure.MEASURE_LOST_HOSTS,
+                Measure.MEASURE_STOPPED_SCHEDULES,
+                Measure.MEASURE_DOWN_GATEWAYS,
+                Measure.MEASURE_EXPIRING_GATEWAYS);
 
         @Parameters(
                 paramLabel = "RULE",
@@ -85,8 +88,8 @@ public final class NotificationCommand extends CommandGroup {
         @Option(
                 names = "--above",
                 paramLabel = "NUMBER",
-                description = "Threshold that the measure must exceed. Default for lost hosts and stopped schedules: 0."
-                        + " Required for other measures.")
+                description = "Threshold that the measure must exceed. Required for seats and sessions."
+                        + " Default for other measures: 0.")
         private Optional<Integer> above = Optional.empty();
 
         @Option(

@@ -22,6 +22,7 @@ import io.usher.node.rdp.Direction;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
 import io.usher.node.rdp.Router;
+import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.web.MonitoringPort;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.node.wire.ServiceManager;
@@ -68,6 +69,7 @@ public final class GatewayProcess implements AutoCloseable {
     private Optional<AcmeRenewal> acme = Optional.empty();
     private Optional<AgentlessHosts> agentless = Optional.empty();
     private Optional<MonitoringPort> monitoring = Optional.empty();
+    private Optional<GatewayReports> reports = Optional.empty();
 
     private GatewayProcess(SiteClient client) {
         this.client = client;
@@ -85,6 +87,8 @@ public final class GatewayProcess implements AutoCloseable {
             renewal.repeat(node.client::call);
             new LearnedBrokers(config.brokers(), config.tls()).repeat(node.client::call);
         });
+        node.reports =
+                Optional.of(new GatewayReports(node.client, new GatewayDescription(config, BuildVersion.text())));
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
@@ -195,6 +199,7 @@ public final class GatewayProcess implements AutoCloseable {
         listeners.forEach(RdpListener::close);
         portal.ifPresent(Portal::close);
         agentless.ifPresent(AgentlessHosts::close);
+        reports.ifPresent(GatewayReports::close);
         client.close();
     }
 }

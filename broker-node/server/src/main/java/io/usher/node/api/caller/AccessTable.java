@@ -17,6 +17,7 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
@@ -133,6 +134,9 @@ public final class AccessTable {
         rows(BrokerServiceGrpc.SERVICE_NAME, withReporters(CALLERS), "ListEndpoints");
         rows(BrokerServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "AddBroker", "RemoveBroker", "UpdateBroker");
         rows(BrokerServiceGrpc.SERVICE_NAME, OPERATORS, "PromoteBroker");
+        rows(GatewayServiceGrpc.SERVICE_NAME, READERS, "ListGateways");
+        rows(GatewayServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RemoveGateway");
+        rows(GatewayServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "RegisterGateway");
         rows(BackupServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SaveBackup");
         rows(ClusterServiceGrpc.SERVICE_NAME, READERS, "GetClusterStatus", "GetBrokerStatus", "GetStateDigest");
         rows(ClusterServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetLogTime");

@@ -2,6 +2,7 @@ package io.usher.node.api.mapping;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.ActionId;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.NotificationRuleId;
@@ -22,6 +23,7 @@ public final class Names {
     private static final String POOLS = "pools/";
     private static final String SCHEDULES = "schedules/";
     private static final String NOTIFICATION_RULES = "notificationRules/";
+    private static final String GATEWAYS = "gateways/";
     private static final String HOSTS = "hosts/";
     private static final String RESOURCES = "resources/";
     private static final String FOLDERS = "folders/";
@@ -43,6 +45,14 @@ public final class Names {
 
     public static ScheduleId schedule(String name) {
         return new ScheduleId(last(SCHEDULES, "schedules/{schedule}", name));
+    }
+
+    public static String of(GatewayId id) {
+        return GATEWAYS + id;
+    }
+
+    public static GatewayId gateway(String name) {
+        return new GatewayId(last(GATEWAYS, "gateways/{gateway}", name));
     }
 
     public static String of(NotificationRuleId id) {

@@ -7,6 +7,7 @@ import io.usher.core.forecast.ConditionNow;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.Notification;
 import io.usher.core.model.notification.NotificationCondition;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the notifications for administrators, as text and as JSON. */
 public final class NotificationMessages {
@@ -51,7 +53,7 @@ public final class NotificationMessages {
                 NotificationMapping.toProto(notification).toBuilder()
                         .setFound(present.found())
                         .build(),
-                present.lostHosts().stream().map(Names::of).toList());
+                present);
     }
 
     /**
@@ -75,7 +77,7 @@ public final class NotificationMessages {
                         .setIncident(incident)
                         .setEventTime(Timestamps.fromMillis(now.toEpochMilli()))
                         .build(),
-                List.of());
+                new ConditionNow(0, List.of(), List.of()));
     }
 
     private String text(Notification notification, ConditionNow present) {
@@ -94,6 +96,8 @@ public final class NotificationMessages {
             case SESSIONS -> where + " has " + counted(found, "session");
             case LOST_HOSTS -> counted(found, "host") + " of " + where + (found == 1 ? " is lost" : " are lost");
             case STOPPED_SCHEDULES -> counted(found, "schedule") + " of " + where + " aborted the latest run";
+            case DOWN_GATEWAYS -> counted(found, "gateway") + " of " + where + (found > 1 ? " are down" : " is down");
+            case EXPIRING_GATEWAYS -> where + " has " + counted(found, "gateway") + " with an expiring certificate";
         };
     }
 
@@ -106,22 +110,26 @@ public final class NotificationMessages {
     }
 
     private static String names(ConditionNow present) {
-        List<HostId> hosts = present.lostHosts();
-        if (hosts.isEmpty()) {
+        List<String> names = Stream.concat(
+                        present.lostHosts().stream().map(HostId::value),
+                        present.gateways().stream().map(GatewayId::value))
+                .toList();
+        if (names.isEmpty()) {
             return "";
         }
-        int others = present.found() - hosts.size();
-        return hosts.stream().map(HostId::value).collect(Collectors.joining(", ", " (", ""))
+        int others = present.found() - names.size();
+        return names.stream().collect(Collectors.joining(", ", " (", ""))
                 + (others > 0 ? " and " + others + " more)" : ")");
     }
 
-    private Message message(String id, String text, io.usher.proto.v1.Notification sent, List<String> hosts) {
+    private Message message(String id, String text, io.usher.proto.v1.Notification sent, ConditionNow present) {
         NotificationMessage message = NotificationMessage.newBuilder()
                 .setId(id)
                 .setText(text)
                 .setSite(site.value())
                 .setBroker(broker.value())
-                .addAllHosts(hosts)
+                .addAllHosts(present.lostHosts().stream().map(Names::of).toList())
+                .addAllGateways(present.gateways().stream().map(Names::of).toList())
                 .setNotification(
                         sent.toBuilder().clearDelivery().clearAttemptCount().clearProblem())
                 .build();

@@ -3,6 +3,7 @@ package io.usher.node.api.server;
 import io.usher.proto.v1.AgentServiceGrpc;
 import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.SiteServiceGrpc;
 import java.time.Duration;
 
 /** Every limit of the API's server, with its reason. No default of the library is used. */
@@ -11,7 +12,7 @@ public final class ServerLimits {
     /** Largest request of a client: the longest has a few texts of 512 characters. */
     public static final int CLIENT_MESSAGE_BYTES = 64 << 10;
 
-    /** Several changes of settings together: as much as a log entry holds. */
+    /** Several changes of settings together, or a logo: as much as a log entry holds. */
     static final int SETTINGS_MESSAGE_BYTES = 1 << 20;
 
     /** Total size of all unfinished large messages: an eighth of the memory. */
@@ -92,7 +93,9 @@ public final class ServerLimits {
             // A request that is slightly too large is refused alone, as a unary call, and the stream goes on.
             return 2 * CLIENT_MESSAGE_BYTES;
         }
-        return method.startsWith(SettingsServiceGrpc.SERVICE_NAME + "/")
+        boolean hasLogo =
+                method.equals(SiteServiceGrpc.getUpdateBrandingMethod().getFullMethodName());
+        return hasLogo || method.startsWith(SettingsServiceGrpc.SERVICE_NAME + "/")
                 ? SETTINGS_MESSAGE_BYTES
                 : CLIENT_MESSAGE_BYTES;
     }

@@ -12,6 +12,7 @@ import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.factor.SignInFactor;
 import io.usher.core.model.factor.UserFactors;
+import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
@@ -121,6 +122,7 @@ final class SnapshotTables {
                     "acme_challenges",
                     AcmeChallenge.class,
                     image -> image.security().acmeChallenges()),
+            new Table<>("gateways", Gateway.class, image -> image.security().gateways()),
             new Table<>(
                     "user_factors",
                     UserFactors.class,
@@ -226,6 +228,7 @@ final class SnapshotTables {
                 rows("linked_accounts"),
                 rows("enrollments"),
                 rows("acme_challenges"),
+                rows("gateways"),
                 new FactorImage(rows("user_factors"), rows("sign_in_factors")),
                 new RotationImage(this.<Rotation>rows("rotations").stream().findFirst(), rows("renewed_keys")));
     }

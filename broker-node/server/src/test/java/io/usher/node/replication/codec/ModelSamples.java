@@ -142,6 +142,7 @@ final class ModelSamples {
                             new ClientZone(new AddressRange("2001:db8::/32"), "west"))),
             FeatureLevel.highest(),
             Optional.of(SecuritySamples.SETTINGS),
+            Optional.of(GatewaySamples.BRANDING),
             at(5, 1));
 
     static final Pool POOL = new Pool(

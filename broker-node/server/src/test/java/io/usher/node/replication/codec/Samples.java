@@ -166,6 +166,7 @@ final class Samples {
                 List.of(SignInSamples.LINKED),
                 List.of(EnrollmentSamples.HOST),
                 List.of(AcmeSamples.CHALLENGE),
+                List.of(GatewaySamples.GATEWAY),
                 FactorSamples.IMAGE,
                 RotationSamples.IMAGE);
     }
@@ -179,6 +180,7 @@ final class Samples {
                         FactorSamples.COMMANDS,
                         EnrollmentSamples.COMMANDS,
                         AcmeSamples.COMMANDS,
+                        GatewaySamples.COMMANDS,
                         RotationSamples.COMMANDS,
                         SecuritySamples.COMMANDS)
                 .flatMap(List::stream)

@@ -4,6 +4,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.RecordLogon;
+import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UnlockSignIn;
@@ -15,6 +16,7 @@ import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.ProviderAccount;
+import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInFailure;
@@ -65,6 +67,7 @@ final class SignInSamples {
     static final List<Command> COMMANDS = List.of(
             new CreateSignIn(SIGN_IN.tokenSha256(), SIGN_IN.claims()),
             new RecordLogon(new SessionId(ModelSamples.at(9, 1)), "cn:m1", true),
+            new RecordShadow(new SessionId(ModelSamples.at(9, 1)), "user:helga", true, ShadowOutcome.DECLINED),
             new DeleteSignIn(SIGN_IN.tokenSha256()),
             new UpdateSignIn(SIGN_IN.tokenSha256(), UpdateSignIn.Step.CONFIRM, GROUPS, "sealed"),
             new RecordSignInFailures(

@@ -1,0 +1,65 @@
+package io.usher.core.decide;
+
+import io.usher.core.command.CommandContext;
+import io.usher.core.command.MarkGatewayDown;
+import io.usher.core.command.RefusalReason;
+import io.usher.core.command.RegisterGateway;
+import io.usher.core.command.RemoveGateway;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.event.GatewayChanged;
+import io.usher.core.event.GatewayRemoved;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.state.BrokerView;
+import io.usher.core.state.Limits;
+import io.usher.core.state.SecurityView;
+import java.util.Optional;
+
+/** Rules of the list of gateways. It only informs administrators: no assignment depends on it. */
+final class GatewayDecider {
+
+    static final CommandTable<GatewayDecider> COMMANDS = CommandTable.of(GatewayDecider::new)
+            .on(MarkGatewayDown.class, GatewayDecider::markDown)
+            .on(RegisterGateway.class, GatewayDecider::register)
+            .on(RemoveGateway.class, GatewayDecider::remove);
+
+    private final SecurityView security;
+    private final LogTime now;
+
+    GatewayDecider(BrokerView view, CommandContext context) {
+        this.security = view.security();
+        this.now = context.now();
+    }
+
+    private Ruling register(RegisterGateway command) {
+        Optional<Gateway> before = security.gateway(command.id());
+        if (before.isEmpty() && security.gateways().size() >= Limits.GATEWAYS) {
+            return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "gateways", "bound", Limits.GATEWAYS);
+        }
+        GatewayState state = command.stopping() ? GatewayState.STOPPED : GatewayState.UP;
+        LogTime since = before.filter(gateway -> gateway.state() == state)
+                .map(Gateway::since)
+                .orElse(now);
+        return Ruling.done(new GatewayChanged(new Gateway(command.id(), command.profile(), state, since, now)));
+    }
+
+    private Ruling markDown(MarkGatewayDown command) {
+        return security.gateway(command.id())
+                .filter(gateway -> gateway.isOverdue(now))
+                .map(gateway -> Ruling.done(new GatewayChanged(new Gateway(
+                        gateway.id(), gateway.profile(), GatewayState.DOWN, gateway.reported(), gateway.reported()))))
+                .orElse(Ruling.done());
+    }
+
+    private Ruling remove(RemoveGateway command) {
+        Optional<Gateway> gateway = security.gateway(command.id());
+        if (gateway.isEmpty()) {
+            return Ruling.refuse(RefusalReason.GATEWAY_NOT_FOUND, "gateway", command.id());
+        }
+        return gateway.get().isUp()
+                ? Ruling.refuse(RefusalReason.GATEWAY_IS_UP, "gateway", command.id())
+                : Ruling.done(new GatewayRemoved(command.id()));
+    }
+}

@@ -1,0 +1,30 @@
+package io.usher.core.history;
+
+import io.usher.core.command.Command;
+import io.usher.core.command.MarkGatewayDown;
+import io.usher.core.command.RegisterGateway;
+import io.usher.core.command.RemoveGateway;
+import io.usher.core.command.UpdateBranding;
+import io.usher.core.model.broker.Branding;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.model.gateway.GatewayProfile;
+import java.util.List;
+import java.util.Optional;
+
+/** Gateways that come and go, and the branding of their portals. */
+final class GatewayCommands {
+
+    private GatewayCommands() {}
+
+    static Command next(Chance chance) {
+        GatewayId id = new GatewayId("gw" + chance.between(1, 2));
+        return switch (chance.between(1, 5)) {
+            case 1 -> new MarkGatewayDown(id);
+            case 2 -> new RemoveGateway(id);
+            case 3 ->
+                new UpdateBranding(
+                        Optional.empty(), new Branding(chance.oneOf(List.of("", "Example")), "", "", "", ""));
+            default -> new RegisterGateway(id, new GatewayProfile("1.0", "", List.of(), List.of()), chance.percent(30));
+        };
+    }
+}

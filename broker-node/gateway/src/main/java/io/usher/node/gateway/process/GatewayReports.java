@@ -1,0 +1,69 @@
+package io.usher.node.gateway.process;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.usher.client.CallFailedException;
+import io.usher.client.SiteClient;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.proto.v1.GatewayServiceGrpc;
+import io.usher.proto.v1.RegisterGatewayRequest;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the site regularly that this gateway is running. A gateway serves users whether or not that succeeds. */
+final class GatewayReports implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayReports.class);
+
+    private static final Duration INTERVAL = Gateway.TIMEOUT.dividedBy(3);
+
+    /** The brokers may be shutting down too, and must not delay the gateway for long. */
+    private static final Duration LAST_REPORT_TIMEOUT = Duration.ofSeconds(2);
+
+    private final SiteClient client;
+    private final GatewayDescription description;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
+            .setNameFormat("gateway-reports")
+            .setDaemon(true)
+            .build());
+    private final Future<?> repeated;
+    private volatile boolean isFailing;
+
+    GatewayReports(SiteClient client, GatewayDescription description) {
+        this.client = client;
+        this.description = description;
+        this.repeated =
+                timer.scheduleAtFixedRate(() -> report(false, INTERVAL), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void report(boolean stopping, Duration timeout) {
+        RegisterGatewayRequest request = RegisterGatewayRequest.newBuilder()
+                .setGateway(description.read())
+                .setStopping(stopping)
+                .build();
+        try {
+            client.call(GatewayServiceGrpc.getRegisterGatewayMethod(), request, timeout);
+            isFailing = false;
+        } catch (CallFailedException e) {
+            // Logged once, since a site below feature level 4 refuses every report.
+            if (!isFailing) {
+                LOG.info("cannot report to the site, so 'usher gateway list' may be out of date: {}", e.getMessage());
+            }
+            isFailing = true;
+        }
+    }
+
+    /** Reports that the gateway is stopping, unless the site does not accept reports at present. */
+    @Override
+    public void close() {
+        repeated.cancel(false);
+        timer.shutdown();
+        if (!isFailing) {
+            report(true, LAST_REPORT_TIMEOUT);
+        }
+    }
+}

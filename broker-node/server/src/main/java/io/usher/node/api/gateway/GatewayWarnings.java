@@ -1,0 +1,55 @@
+package io.usher.node.api.gateway;
+
+import io.usher.core.model.LogTime;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayCertificate;
+import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.state.BrokerView;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the problems of gateways that need an operator. */
+public final class GatewayWarnings {
+
+    private GatewayWarnings() {}
+
+    /** Returns one sentence for each problem. */
+    public static List<String> of(BrokerView view) {
+        List<String> warnings = new ArrayList<>();
+        for (Gateway gateway : view.security().gateways()) {
+            if (!gateway.isUp()) {
+                String problem =
+                        gateway.state() == GatewayState.STOPPED ? " was stopped at " : " has not reported since ";
+                warnings.add("gateway " + gateway.id() + problem + second(gateway.since())
+                        + "; start it, or remove it with 'usher gateway remove " + gateway.id() + "'");
+            }
+            for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
+                warnings.add(expiry(gateway, certificate, view.now()));
+            }
+        }
+        return warnings;
+    }
+
+    private static String expiry(Gateway gateway, GatewayCertificate certificate, LogTime now) {
+        String kind = switch (certificate.use()) {
+            case CLIENT -> "client";
+            case PORTAL -> "portal";
+            case INSTALLED -> "installed";
+            case ACME -> "ACME";
+        };
+        String advice = switch (certificate.use()) {
+            case CLIENT, PORTAL -> "replace it, or if Usher renews it, see the gateway's log";
+            case INSTALLED -> "replace it with 'usher gateway install-certificate'";
+            case ACME -> "see the gateway's log for why it is not renewed";
+        };
+        return "the " + kind + " certificate of gateway " + gateway.id()
+                + (certificate.notAfter().isAfter(now) ? " expires at " : " expired at ")
+                + second(certificate.notAfter()) + "; " + advice;
+    }
+
+    private static Instant second(LogTime time) {
+        return Instant.ofEpochMilli(time.epochMillis()).truncatedTo(ChronoUnit.SECONDS);
+    }
+}
