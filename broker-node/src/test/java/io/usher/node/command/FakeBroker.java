@@ -32,6 +32,7 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -89,6 +90,7 @@ public final class FakeBroker implements AutoCloseable {
             ScheduleServiceGrpc.getServiceDescriptor(),
             NotificationServiceGrpc.getServiceDescriptor(),
             FolderServiceGrpc.getServiceDescriptor(),
+            GatewayServiceGrpc.getServiceDescriptor(),
             SessionServiceGrpc.getServiceDescriptor(),
             SettingsServiceGrpc.getServiceDescriptor(),
             SiteServiceGrpc.getServiceDescriptor());

@@ -32,6 +32,7 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.caller.Caller;
+import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;

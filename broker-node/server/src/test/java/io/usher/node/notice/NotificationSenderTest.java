@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.command.SetNotificationRule;
@@ -12,6 +13,8 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
@@ -91,6 +94,21 @@ class NotificationSenderTest {
         assertThat(notifications().get(0).found()).isEqualTo(2);
         assertThat(texts()).containsExactly("lost: 6 hosts of site test are lost (h01, h02, h03, h04, h05, h06)");
         assertThat(delivered.get(0).json()).contains("\"found\": 6").contains("\"hosts/h06\"");
+    }
+
+    @Test
+    void namesTheGatewaysThatAreDown() {
+        GatewayProfile profile = new GatewayProfile("1", "", List.of(), List.of());
+        broker.apply(new RegisterGateway(new GatewayId("gw1"), profile, false));
+        broker.apply(new RegisterGateway(new GatewayId("gw2"), profile, true));
+        broker.apply(new SetNotificationRule(
+                ALSO, new NotificationCondition(NotificationMeasure.DOWN_GATEWAYS, Optional.empty(), 0, Duration.ZERO)));
+        broker.apply(new ReviewNotificationRule(ALSO));
+
+        run(sender(), NotificationSender.SETTLING);
+
+        assertThat(texts()).containsExactly("also: 1 gateway of site test is down (gw2)");
+        assertThat(delivered.get(0).json()).contains("\"gateways/gw2\"");
     }
 
     @Test
