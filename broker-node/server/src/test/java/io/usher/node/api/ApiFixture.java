@@ -150,6 +150,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(new NotificationGrpc(calls))
                 .addService(new ResourceGrpc(calls))
                 .addService(new FolderGrpc(calls))
+                .addService(new GatewayGrpc(calls))
                 .addService(new HostGrpc(calls, watches))
                 .addService(new SessionGrpc(calls, tickets(), watches))
                 .addService(new QueueGrpc(calls, waiting))
