@@ -52,8 +52,8 @@ record GatewayChecks(SetUpSite site) {
     void bothAreListedWithTheirCertificates() {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(site.usher("gateway list"))
-                        .containsPattern("m1 +UP .*\\(\\w+\\)")
-                        .containsPattern("m2 +UP .*\\(\\w+\\)"));
+                        .containsPattern("gateway-m1 +UP .*\\(\\w+\\)")
+                        .containsPattern("gateway-m2 +UP .*\\(\\w+\\)"));
     }
 
     /** The brokers may have to elect a primary first, which then waits for the whole timeout. */
@@ -61,9 +61,9 @@ record GatewayChecks(SetUpSite site) {
         await().atMost(LIMIT.multipliedBy(2))
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(site.usher("gateway list"))
-                        .containsPattern("m1 +DOWN")
-                        .containsPattern("m2 +UP"));
-        assertThat(site.usher("cluster status")).contains("gateway m1 has not reported since");
+                        .containsPattern("gateway-m1 +DOWN")
+                        .containsPattern("gateway-m2 +UP"));
+        assertThat(site.usher("cluster status")).contains("gateway gateway-m1 has not reported since");
     }
 
     private URI portal() throws Exception {
