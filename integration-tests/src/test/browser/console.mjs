@@ -72,9 +72,11 @@ async function theHelpDeskHelpsAUserWithAHostileName(page) {
   assert.deepEqual(actions.map(({ text }) => text), ["Please save your work."], "nothing is done twice");
   await row(page, "Message").getByText("done").waitFor();
 
+  assert.equal(await page.getByRole("link", { name: "Watch" }).count(), 0, "only a portal can show a desktop");
   await button(page, "Disconnect").click();
   await confirm(page, "Disconnect");
   await page.getByText("disconnected for").waitFor();
+  await page.getByText("A disconnected session cannot get a message").waitFor();
   await button(page, "Log off").click();
   await confirm(page, "Log off");
   await page.getByText("No session: the one on").waitFor();
@@ -92,12 +94,30 @@ async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await page.screenshot({ path: "target/pictures/console-user.png" });
 
   await visit(page, "Audit log");
-  await button(row(page, "Update resource"), "Undo").click();
+  await row(page, "Created pool office").waitFor();
+  assert.equal(await row(page, "became the primary").count(), 0, "the site's own entries are hidden");
+  await button(row(page, /^Changed resource desktop/), "Undo").click();
   await confirm(page, "Undo");
-  await row(page, "Update resource").getByText("undone").waitFor();
+  await row(page, /^Changed resource desktop/).getByText("undone").waitFor();
+  await page.getByLabel("Show").selectOption("Also the site's own");
+  await row(page, "became the primary").first().waitFor();
   await search(page, "zoe");
   await page.getByRole("link", { name: "Simulate logon to desktop" }).click();
   await page.getByText("would request desktop and get h-").waitFor();
+}
+
+async function aGroupThatLetAUserInIsNotShownAsADenial(page) {
+  await site.call("ResourceService/CreateResource", { resourceId: "payroll", resource: {
+    kind: "KIND_DESKTOP", pools: ["pools/office"], defaultEffect: "FILTER_EFFECT_DENY",
+    filterRules: [{ ruleId: "hr", effect: "FILTER_EFFECT_ALLOW", criteria: [{ kind: "KIND_GROUP", objects: ["hr"] }] }]
+  } });
+  await site.attempt("SessionService/AssignSession", { user: "yan", resource: "resources/payroll", groups: ["it"] });
+  const { session } = await site.logOn({ user: "yan", resource: "resources/payroll", groups: ["hr"] });
+  await search(page, "yan");
+  await row(page, "payroll").getByText("unless by a group").waitFor();
+  await site.until("SessionService/GetSession", { name: session }, (found) => found.session.state === "STATE_ACTIVE");
+  await site.call("ActionService/RequestActions", { kind: "KIND_LOG_OFF", session });
+  await site.until("SessionService/ListSessions", { user: "yan" }, ({ sessions }) => sessions.length === 0);
 }
 
 async function aHostIsDrainedByKeyboardAmongMany(page) {
@@ -124,6 +144,38 @@ async function aHostIsDrainedByKeyboardAmongMany(page) {
   await page.keyboard.press("Enter");
   await confirm(page, "Enable");
   await site.until("HostService/GetHost", { name: host }, (found) => found.host.logonControl.endsWith("ENABLED"));
+
+  await row(page, id).getByRole("link", { name: id }).click();
+  await page.getByText(/^Address127\.0\.0\.1:\d+Agent version.+Agent connected since/).waitFor();
+  await page.screenshot({ path: "target/pictures/console-host.png" });
+}
+
+async function longListsComeAPageAtATime(page) {
+  const rows = page.locator("tbody tr");
+  await visit(page, "Audit log");
+  await page.getByText(/^50 of 1\d\d changes$/).waitFor();
+  assert.equal(await rows.count(), 50);
+  await row(page, "Drained host h-").waitFor();
+  await page.getByLabel("Person or object contains").fill("LOST-");
+  await page.getByText("50 of 100 changes").waitFor();
+  await page.getByRole("link", { name: "Next page" }).click();
+  await page.getByRole("link", { name: "Next page" }).waitFor({ state: "hidden" });
+  assert.equal(await row(page, "Added host lost-").count(), 50);
+
+  const added = await Promise.all(Array.from({ length: 101 }, (unused, number) =>
+    site.logOn({ user: `many-${number}`, resource: "resources/desktop" })));
+  await visit(page, "Sessions");
+  await page.getByText(`100 of ${added.length + 1} sessions`).waitFor();
+  assert.equal(await rows.count(), 100);
+  await page.getByRole("link", { name: "Next page" }).click();
+  await page.getByText("2 of 102 sessions").waitFor();
+  await visit(page, "Reports");
+  await page.getByLabel("Report").selectOption("Totals by user");
+  await page.getByText("100 users on this page").waitFor();
+  await page.getByRole("link", { name: "Next page" }).click();
+  await row(page, "zoe").waitFor();
+  await site.call("ActionService/RequestActions", { kind: "KIND_LOG_OFF", pool: "pools/office" });
+  await site.until("SessionService/ListSessions", {}, ({ sessions }) => sessions.length === 0);
 }
 
 async function theReportsTellWhoUsedTheSite(page) {
@@ -171,6 +223,37 @@ async function theOverviewTellsHowFullTheSiteWas(page) {
   await visit(page, "Overview");
   await page.getByText(/Peak: 8 sessions on Mon,? 2 Mar.+01:00 \(100 % of capacity\). Capacity was reached in 1 hour/)
     .waitFor();
+}
+
+// This site has no gateway, so the page gets the warnings of one that has.
+async function theOverviewLeadsWithProblemsAndUsers(page) {
+  const warnings = Array.from({ length: 7 }, (unused, number) => `gateway g${number} is down`);
+  const status = await site.call("ClusterService/GetClusterStatus");
+  const brokers = status.brokers.map((broker) => ({ ...broker, warnings: [] }));
+  await page.route("**/GetClusterStatus", (route) => route.fulfill({ json: { ...status, brokers, warnings } }));
+  await visit(page, "Overview");
+  await page.getByRole("region", { name: "Site health" }).getByText("8 problems").waitFor(); // With the lost hosts.
+  await page.getByText("2 more").click();
+  await page.getByText("gateway g6 is down").waitFor();
+  await page.unrouteAll({ behavior: "wait" });
+  assert.equal(await page.getByText("Primary:").count(), 0);
+  await page.getByRole("table", { name: "Turned away" }).getByRole("link", { name: "zoe" }).click();
+  await page.getByRole("heading", { name: "zoe" }).waitFor();
+}
+
+// Portals record these, and this site has none, so the page gets another record.
+async function aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched(page) {
+  const recorded = [
+    { kind: "KIND_SIGN_IN_FAILED", detail: "password-expired" },
+    { kind: "KIND_SHADOW", detail: "view-declined", clientName: "user:olga" }
+  ].map((event, number) => ({ ...event, position: `${number}`, user: "nina", eventTime: new Date().toISOString() }));
+  await page.route("**/ListAccessEvents", (route) => route.fulfill(
+    { json: { events: recorded.filter(({ kind }) => route.request().postDataJSON().filter.kinds.includes(kind)) } }));
+  await search(page, "nina");
+  await page.getByText(/^The latest sign-in failed .+: password expired\.$/).waitFor();
+  await page.getByText("user:olga asked to watch: declined").waitFor();
+  assert.equal(await page.getByText("matches this exact name").count(), 0);
+  await page.unrouteAll({ behavior: "wait" });
 }
 
 async function everyPageFitsOnAPhone(page) {
@@ -227,6 +310,12 @@ async function aPortalSignsInAndOut(page) {
     : route.fulfill({ status: 401, json: { code: "unauthenticated" } }));
   await page.goto(`${address}console/`);
   assert.equal(await page.getByRole("link", { name: "My desktops" }).getAttribute("href"), "/");
+  const { session } = await site.logOn({ user: "vera", resource: "resources/desktop" });
+  await visit(page, "Sessions");
+  for (const [name, mode] of [["Watch", "view"], ["Control", "control"]]) {
+    assert.equal(await row(page, "vera").getByRole("link", { name }).getAttribute("href"),
+      `/shadow.html?session=${session.replace("sessions/", "")}&mode=${mode}`);
+  }
   await button(page, "Sign out").click();
   await page.waitForURL("**/?bye");
   await page.goto(`${address}console/`, { waitUntil: "commit" });
@@ -241,7 +330,9 @@ await withBrowser(async (browser) => {
   for (const story of [
     aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
     aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, theOverviewTellsHowFullTheSiteWas,
-    theReportsTellWhoUsedTheSite, everyPageFitsOnAPhone, aPortalSignsInAndOut
+    theReportsTellWhoUsedTheSite, aGroupThatLetAUserInIsNotShownAsADenial, theOverviewLeadsWithProblemsAndUsers,
+    aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched, everyPageFitsOnAPhone, longListsComeAPageAtATime,
+    aPortalSignsInAndOut
   ]) {
     console.log(story.name);
     await story(page).catch(async (failure) => {

@@ -9,17 +9,30 @@ import java.util.Optional;
  * @param oneSessionPerUser whether it returns a user to their existing session instead of starting a second one
  * @param sessionHelper whether its sessions run the session helper, which opens resources and reports them
  * @param sessionHelperProblem why it has no session helper, at most {@value #MAX_PROBLEM} characters
+ * @param agentVersion at most {@value #MAX_VERSION} characters
  */
 public record HostCapabilities(
-        boolean oneSessionPerUser, boolean sessionHelper, Optional<String> sessionHelperProblem) {
+        boolean oneSessionPerUser,
+        boolean sessionHelper,
+        Optional<String> sessionHelperProblem,
+        Optional<String> agentVersion) {
 
     /** Maximum length of the problem in characters. */
     public static final int MAX_PROBLEM = 256;
+
+    /** Maximum length of the version in characters. */
+    public static final int MAX_VERSION = 64;
 
     /** A host whose agent reports none of these. */
     public static final HostCapabilities NONE = new HostCapabilities(false, false, Optional.empty());
 
     public HostCapabilities {
         sessionHelperProblem.ifPresent(text -> Identifier.requireText("session helper problem", text, MAX_PROBLEM));
+        agentVersion.ifPresent(text -> Identifier.requireText("agent version", text, MAX_VERSION));
+    }
+
+    /** A host whose agent does not report its version. */
+    public HostCapabilities(boolean oneSessionPerUser, boolean sessionHelper, Optional<String> sessionHelperProblem) {
+        this(oneSessionPerUser, sessionHelper, sessionHelperProblem, Optional.empty());
     }
 }

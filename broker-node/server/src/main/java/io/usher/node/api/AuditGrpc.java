@@ -4,13 +4,10 @@ import io.grpc.stub.StreamObserver;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.SecurityImage;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
-import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.field.InvalidFieldsException;
-import io.usher.node.api.mapping.AuditMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.ListAuditEntriesRequest;
@@ -18,10 +15,7 @@ import io.usher.proto.v1.ListAuditEntriesResponse;
 import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.RevertChangeRequest;
 import io.usher.proto.v1.RevertChangeResponse;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -41,22 +35,14 @@ public final class AuditGrpc extends AuditServiceGrpc.AuditServiceImplBase {
                 throw InvalidFieldsException.of(
                         "after_revision", "must not be negative, found " + request.getAfterRevision());
             }
-            Page page = page(request);
-            return call.read(request.getConsistency(), view -> Found.in(view, request, page))
-                    .thenApply(found -> ListAuditEntriesResponse.newBuilder()
+            AuditListing wanted = new AuditListing(request);
+            Page page = wanted.page();
+            return call.read(request.getConsistency(), Kept::in)
+                    // Not under the lock, since it takes time.
+                    .thenApply(found -> wanted.query(found.value().entries(), page)
                             .setHeader(call.header(found))
-                            .addAllEntries(found.value()
-                                    .listing()
-                                    .map(AuditMapping::toProto)
-                                    .objects())
-                            .setNextPageToken(found.value().listing().nextToken(page))
                             .setForgottenCount(found.value().forgotten().count())
                             .setForgottenRevision(found.value().forgotten().revision())
-                            // Not under the lock, since it takes time.
-                            .setBrokenPosition(
-                                    SecurityImage.firstBroken(found.value().toVerify())
-                                            .map(entry -> entry.position().toString())
-                                            .orElse(""))
                             .build());
         });
     }
@@ -86,55 +72,12 @@ public final class AuditGrpc extends AuditServiceGrpc.AuditServiceImplBase {
                 .build();
     }
 
-    /** A page, all entries for verification, and the positions that are no longer kept. */
-    private record Found(Listing<AuditEntry> listing, List<AuditEntry> toVerify, AuditForgotten forgotten) {
+    /** The entries, and the positions that are no longer kept. */
+    private record Kept(List<AuditEntry> entries, AuditForgotten forgotten) {
 
-        static Found in(BrokerView view, ListAuditEntriesRequest request, Page page) {
-            return new Found(
-                    Listing.of(page, inOrder(view), Found::key, entry -> isWanted(entry, request)),
-                    request.getVerify() ? List.copyOf(view.security().audit()) : List.of(),
-                    view.security().forgotten());
+        static Kept in(BrokerView view) {
+            return new Kept(
+                    List.copyOf(view.security().audit()), view.security().forgotten());
         }
-
-        /** Changes that were made together have positions behind those of later commands in the same log entry. */
-        private static List<AuditEntry> inOrder(BrokerView view) {
-            return view.security().audit().stream()
-                    .sorted(Comparator.comparing(AuditEntry::position))
-                    .toList();
-        }
-
-        /** Formats positions so that their text order is that of the numbers. */
-        private static String key(AuditEntry entry) {
-            return String.format(
-                    Locale.ROOT,
-                    "%019d-%010d",
-                    entry.position().index(),
-                    entry.position().ordinal());
-        }
-
-        private static boolean isWanted(AuditEntry entry, ListAuditEntriesRequest request) {
-            Optional<String> identity = entry.origin().map(origin -> origin.identity());
-            long start = request.getStartTime().getSeconds() * 1_000
-                    + request.getStartTime().getNanos() / 1_000_000;
-            return entry.position().index() > request.getAfterRevision()
-                    && entry.time().epochMillis() >= start
-                    && (request.getIdentity().isEmpty() || identity.equals(Optional.of(request.getIdentity())))
-                    && (request.getCommand().isEmpty() || entry.command().equals(request.getCommand()))
-                    && (request.getObject().isEmpty()
-                            || entry.changes().stream()
-                                    .anyMatch(change -> change.object().equals(request.getObject())));
-        }
-    }
-
-    private static Page page(ListAuditEntriesRequest request) {
-        return Page.of(
-                request.getPageSize(),
-                request.getPageToken(),
-                "ListAuditEntries",
-                request.getIdentity(),
-                request.getCommand(),
-                request.getObject(),
-                Long.toString(request.getAfterRevision()),
-                Long.toString(request.getStartTime().getSeconds()));
     }
 }

@@ -17,7 +17,6 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.replication.Freshness;
-import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.CancelQueueEntryResponse;
 import io.usher.proto.v1.ListQueueEntriesRequest;
@@ -51,13 +50,15 @@ public final class QueueGrpc extends QueueServiceGrpc.QueueServiceImplBase {
         calls.answer(observer, call -> {
             QueueListing wanted = QueueListing.of(request);
             Page page = QueueListing.page(request);
-            CompletionStage<ReadResult<Listing<QueueEntry>>> listed =
-                    call.read(request.getConsistency(), view -> wanted.query(view, page));
-            return listed.thenApply(found -> ListQueueEntriesResponse.newBuilder()
-                    .setHeader(call.header(found))
-                    .addAllQueueEntries(found.value().objects())
-                    .setNextPageToken(found.value().nextToken(page))
-                    .build());
+            return call.read(request.getConsistency(), view -> {
+                        Listing<QueueEntry> listing = wanted.query(view, page);
+                        return ListQueueEntriesResponse.newBuilder()
+                                .addAllQueueEntries(listing.objects())
+                                .setNextPageToken(listing.nextToken(page))
+                                .setSiteEntryCount(view.queueEntries().size());
+                    })
+                    .thenApply(
+                            found -> found.value().setHeader(call.header(found)).build());
         });
     }
 

@@ -98,6 +98,40 @@ class AuditGrpcTest {
     }
 
     @Test
+    void listsTheNewestFirstWithTheirNumberAndWhatWasUndoneOnAnotherPage() {
+        api.actAs(alice());
+        describe("one");
+        describe("two");
+        String undone = latest().getPosition();
+        revert(undone, "");
+        ListAuditEntriesRequest.Builder wanted = ListAuditEntriesRequest.newBuilder()
+                .setNewestFirst(true)
+                .setTextContains("ALI")
+                .setPageSize(1);
+
+        ListAuditEntriesResponse first = list(wanted);
+        ListAuditEntriesResponse second = list(wanted.setPageToken(first.getNextPageToken()));
+
+        assertThat(first.getEntries(0).getReverts()).isEqualTo(undone);
+        assertThat(first.getRevertedPositionsList()).isEmpty();
+        assertThat(second.getEntries(0).getPosition()).isEqualTo(undone);
+        assertThat(second.getRevertedPositionsList()).containsExactly(undone);
+        assertThat(second.getTotalSize()).isEqualTo(3);
+        assertThat(Errors.of(() -> list(wanted.setNewestFirst(false))).reason()).isEqualTo("INVALID_PAGE_TOKEN");
+    }
+
+    @Test
+    void omitsWhatTheSiteDidButNotWhatACallerWithoutANameDid() {
+        describe("one");
+
+        assertThat(list(ListAuditEntriesRequest.newBuilder().setOmitAutomatic(true))
+                        .getEntriesList())
+                .extracting(AuditEntry::getCommand)
+                .contains("UpdatePool")
+                .doesNotContain("FoundSite");
+    }
+
+    @Test
     void listsAnUpdateOfAHostThatChangedNothing() {
         api.hosts()
                 .updateHost(UpdateHostRequest.newBuilder()

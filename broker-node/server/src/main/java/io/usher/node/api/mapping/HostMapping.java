@@ -138,6 +138,7 @@ public final class HostMapping {
                 .setSessionHelper(host.hasSessionHelper())
                 .setEtag(PoolMapping.etag(host.changed()));
         host.registration().capabilities().sessionHelperProblem().ifPresent(builder::setSessionHelperProblem);
+        host.registration().capabilities().agentVersion().ifPresent(builder::setAgentVersion);
         host.settings().agentlessAddress().ifPresent(builder::setAgentlessAddress);
         policy.pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(policy.timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);

@@ -7,7 +7,8 @@ const ACTIONS = "ActionService/RequestActions";
 const TOLD = "Request sent to the host.";
 
 // To whom: {session, user}, {host} or {pool}, by their names in the API.
-export function message({ session, user, host, pool }) {
+export function message(target) {
+  const { session, user, host, pool } = target;
   const place = host ? `on ${id(host)}` : pool && `in ${id(pool)}`;
   return {
     title: `Message to ${place ? `all users ${place}` : isolated(user)}`, verb: "Send", method: ACTIONS,

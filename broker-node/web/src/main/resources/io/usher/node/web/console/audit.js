@@ -1,56 +1,41 @@
-// The latest changes of the site, the newest first, and the way back.
-import { ask, now } from "./api.js";
+// What people changed, the newest first, and the way back.
+import { ask } from "./api.js";
+import { described, isAboutFields, thing } from "./audit-words.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
-import { clock, count, sentence } from "./words.js";
+import { pager, selectFilter, textFilter } from "./paging.js";
+import { clock, count } from "./words.js";
 
-const LATEST = 50;
+// An entry may have 64 changes, so a page is shorter than that of other lists.
+const PAGE = 50;
 const FEW_FIELDS = 4;
 
-// Brokers list the oldest first and keep 10,000, so the page looks further and further back until it has enough.
-const HOURS_BACK = [1, 24, 24 * 7, 24 * 60, Infinity];
-
 const COLUMNS = [
-  { head: "Change", cell: (entry) => [what(entry), element("small", null, entry.position)] },
+  { head: "Change", cell: (entry) => [bdi(described(entry)), element("small", null, entry.position)] },
   { head: "Time", kind: "time", cell: ({ auditTime }) => clock(auditTime) },
-  { head: "Changed by", kind: "who", cell: ({ identity }) => bdi(identity || "system") },
+  { head: "Changed by", kind: "who", cell: who },
   { head: "Details", cell: details }
 ];
 
-export async function read(choice, site, before) {
-  if (before?.length > 0) {
-    return [...await newestFirst({ afterRevision: Number.parseInt(before[0].position) }), ...before].slice(0, LATEST);
-  }
-  let entries = [];
-  for (const hours of HOURS_BACK) {
-    entries = await newestFirst({ startTime: new Date(Math.max(0, now() - hours * 3_600_000)).toISOString() });
-    if (entries.length === LATEST) {
-      break;
-    }
-  }
-  return entries;
+export function read({ named, only, page }) {
+  return ask("AuditService/ListAuditEntries", {
+    newestFirst: true, omitAutomatic: only !== "all", textContains: named.trim(), pageSize: PAGE, pageToken: page
+  });
 }
 
-async function newestFirst(filter) {
-  let entries = [];
-  let pageToken = "";
-  do {
-    const listed = await ask("AuditService/ListAuditEntries", { ...filter, pageSize: 1000, pageToken });
-    entries = [...entries, ...listed.entries].slice(-LATEST);
-    pageToken = listed.nextPageToken;
-  } while (pageToken);
-  return entries.reverse();
-}
-
-export function show(entries) {
-  const undone = new Set(entries.map(({ reverts }) => reverts));
-  const buttons = offers("AuditService/RevertChange", (entry) => undone.has(entry.position)
+export function show({ entries, nextPageToken, totalSize, revertedPositions, forgottenCount }, site, choice) {
+  const buttons = offers("AuditService/RevertChange", (entry) => revertedPositions.includes(entry.position)
     ? element("span", { class: "remark" }, "undone")
     : entry.revertible && offer("Undo", undo(entry)));
   return [
     heading("Audit log"),
-    remark(`The latest ${LATEST} changes. Use `, element("code", null, "usher audit list"), " to see older ones."),
-    element("div", { class: "card" }, table("Audit log", [...COLUMNS, buttons], entries, ({ position }) => position))
+    element("div", { class: "card" },
+      element("div", { class: "filters" },
+        textFilter("Person or object contains", choice),
+        selectFilter("Show", "only", [["", "Changes by people"], ["all", "Also the site's own"]], choice)),
+      pager("change", { shown: entries.length, next: nextPageToken, total: totalSize }, choice),
+      entries.length > 0 && table("Audit log", [...COLUMNS, buttons], entries, ({ position }) => position),
+      forgottenCount > 0 && !nextPageToken && remark(`Older changes are no longer kept (${count(forgottenCount)}).`))
   ];
 }
 
@@ -59,32 +44,28 @@ export function undo(entry) {
   return {
     title: `Undo change ${entry.position}`, verb: "Undo", method: "AuditService/RevertChange", isGrave: true,
     done: "Change undone.",
-    about: `${what(entry)}: ${objects(entry).join(", ")}. Restores the previous settings, removes created objects `
+    about: `${described(entry)}. Restores the previous settings, removes created objects `
       + "and restores deleted ones.",
     request: () => ({ position: entry.position }),
     command: () => ["audit", "revert", entry.position, "--yes"]
   };
 }
 
-// "Update pool" of UpdatePool.
-function what({ command, reverts }) {
-  return reverts ? `Undo of ${reverts}` : sentence(command.replace(/\B[A-Z]/g, " $&").toLowerCase()).slice(0, -1);
+// Neither the site itself nor a caller without TLS has an identity.
+function who({ identity, command }) {
+  return command === "RedeemJoinToken" ? "a join token" : bdi(identity || "–");
 }
 
-function objects({ changes }) {
-  return [...new Set(changes.map(({ object }) => object))].slice(0, FEW_FIELDS);
-}
-
-// The fields of an object that came or went would fill the page.
 function details(entry) {
-  if (/^(Create|Delete|Remove|Register|Found|Record)/.test(entry.command)) {
-    return bdi(objects(entry).join(", "));
+  if (!isAboutFields(entry)) {
+    return "–";
   }
+  const isOfOne = entry.changes.every(({ object }) => object === entry.changes[0].object);
   const others = entry.changes.length - FEW_FIELDS;
   return element("ul", { class: "findings" },
     entry.changes.slice(0, FEW_FIELDS).map(({ object, field, before, after }, index, all) => element("li", null,
-      object !== all[index - 1]?.object && element("div", null, bdi(object)),
+      !isOfOne && object !== all[index - 1]?.object && element("div", null, bdi(thing(object))),
       element("span", { class: "remark" }, field.replace(/^settings\./, ""), ": "),
       before && [bdi(before), " → "], bdi(after || "none"))),
-    others > 0 && element("li", { class: "remark" }, `and ${count(others)} more`));
+    others > 0 && element("li", { class: "remark" }, `and ${entry.hasMore ? "over " : ""}${count(others)} more`));
 }

@@ -9,6 +9,7 @@ export const CALLS = {
   "ApplicationService/ListInstalledApplications": ["pool"],
   "AuditService/ListAuditEntries": [
     "identity", "command", "object", "afterRevision", "startTime", "pageSize", "pageToken", "consistency", "verify",
+    "newestFirst", "omitAutomatic", "textContains",
   ],
   "BackupService/SaveBackup": ["consistency"],
   "ClusterService/GetClusterStatus": [],
@@ -198,6 +199,7 @@ export const MESSAGES = {
     "inFlightCount": "number", "etag": "text", "pendingLogonLimit": "number", "failedLogons": "number",
     "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span", "routes": "Route[]",
     "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag", "sessionHelperProblem": "text",
+    "agentVersion": "text",
   },
   "HostSample": {"count": "number", "hosts": "text[]"},
   "InstalledApplication": {
@@ -221,7 +223,7 @@ export const MESSAGES = {
   "ListActionsResponse": {"header": "ResponseHeader", "actions": "Action[]", "nextPageToken": "text"},
   "ListAuditEntriesResponse": {
     "header": "ResponseHeader", "entries": "AuditEntry[]", "nextPageToken": "text", "brokenPosition": "text",
-    "forgottenCount": "number", "forgottenRevision": "number",
+    "forgottenCount": "number", "forgottenRevision": "number", "totalSize": "number", "revertedPositions": "text[]",
   },
   "ListDecisionsResponse": {"header": "ResponseHeader", "decisions": "Decision[]", "nextPageToken": "text"},
   "ListFoldersResponse": {"header": "ResponseHeader", "folders": "Folder[]", "nextPageToken": "text"},
@@ -235,7 +237,9 @@ export const MESSAGES = {
   "ListNotificationsResponse": {"header": "ResponseHeader", "notifications": "Notification[]", "nextPageToken": "text"},
   "ListPoolUsageResponse": {"header": "ResponseHeader", "hours": "UsageHour[]"},
   "ListPoolsResponse": {"header": "ResponseHeader", "pools": "Pool[]", "nextPageToken": "text"},
-  "ListQueueEntriesResponse": {"header": "ResponseHeader", "queueEntries": "QueueEntry[]", "nextPageToken": "text"},
+  "ListQueueEntriesResponse": {
+    "header": "ResponseHeader", "queueEntries": "QueueEntry[]", "nextPageToken": "text", "siteEntryCount": "number",
+  },
   "ListResourcesResponse": {"header": "ResponseHeader", "resources": "Resource[]", "nextPageToken": "text"},
   "ListRoleGrantsResponse": {"header": "ResponseHeader", "grants": "RoleGrant[]", "nextPageToken": "text"},
   "ListSchedulesResponse": {"header": "ResponseHeader", "schedules": "Schedule[]", "nextPageToken": "text"},

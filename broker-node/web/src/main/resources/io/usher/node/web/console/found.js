@@ -1,33 +1,23 @@
 // The page of a user, a host, a session or a decision: what there is, why, and what the help desk can do about it.
 import { link } from "./address.js";
-import { ask, now } from "./api.js";
-import { disconnect, end, logOff, logOffHost, message, reset, restart } from "./assist.js";
+import { ask } from "./api.js";
+import { logOffHost, message, restart } from "./assist.js";
 import { explained } from "./decision.js";
-import { offer, offers } from "./dialog.js";
+import { offer } from "./dialog.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
+import { hostFacts } from "./host-facts.js";
 import { hostButtons, hostTable } from "./hosts.js";
 import { failedLaunchesCard, sessionHelperNote } from "./launches.js";
+import { pager } from "./paging.js";
 import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
 import { find } from "./search.js";
-import { readSignIns, signInCard } from "./sign-ins.js";
+import { sessionTable } from "./session-rows.js";
+import { readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
 import { readSimilar, similarCard } from "./similar.js";
-import { clock, id, span, word } from "./words.js";
+import { clock, id, word } from "./words.js";
 
 const LATEST_ACTIONS = 5;
-
-const SESSIONS = [
-  { head: "User", cell: (session) => element("a", { href: link({ find: session.user }) }, bdi(session.user)) },
-  { head: "Resource", cell: (session) => id(session.resource) || "–" },
-  { head: "Running", cell: (session) => session.runningResources.map(id).join(", ") || "–" },
-  { head: "State", cell: condition },
-  { head: "Host", cell: (session) => element("a", { href: link({ find: session.host }) }, id(session.host)) },
-  { head: "Client", kind: "wide", cell: (session) => bdi(session.clientName || session.clientAddress || "–") },
-  {
-    head: "Session", kind: "wide",
-    cell: (session) => element("a", { href: link({ find: id(session.name) }) }, id(session.name))
-  }
-];
 
 const ACTIONS = [
   { head: "Action", cell: (action) => word("Action.Kind", action.kind) },
@@ -37,7 +27,7 @@ const ACTIONS = [
 ];
 
 export async function read(choice, site, before) {
-  const found = await find(choice.find, choice.decision);
+  const found = await find(choice.find, choice.decision, choice.page);
   const about = found.host ? { host: found.host.name }
     : found.isUser ? { user: found.sought } : found.sessions[0] && { session: found.sessions[0].name };
   const [asked, prospects, attempts, similar] = await Promise.all([
@@ -49,28 +39,23 @@ export async function read(choice, site, before) {
   return { ...found, prospects, attempts, similar, actions: asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [] };
 }
 
-export function show(found, { pools }) {
+export function show(found, { pools }, choice) {
   const { host, sessions, decision, actions } = found;
   return [
     host ? hostHeading(host, pools) : heading(bdi(found.sought)),
-    !host && element("p", null, summary(found)),
+    !host && element("p", null, signInProblem(found.attempts), summary(found)),
     found.similar && similarCard(found.similar),
-    sessions.length > 0 && card("Sessions", sessionTable(sessions, host ? "Host" : found.isUser && "User")),
-    found.attempts && signInCard(found.attempts, found.sought),
+    (sessions.length > 0 || choice.page) && card("Sessions",
+      host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
+      sessionTable(sessions, host ? "Host" : found.isUser && "User")),
+    found.attempts && [signInCard(found.attempts, found.sought), shadowCard(found.attempts)],
     failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
-    found.waiting.length > 0 && queueCard(found.waiting, false),
+    found.waiting.length > 0 && queueCard(found.waiting),
     actions.length > 0 && card("Recent actions", table("Recent actions", ACTIONS, actions, ({ name }) => name)),
     decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
       explained(decision), found.decisions.length > 1 && earlier(found)),
     found.prospects && prospectCards(found.prospects, found.sought)
   ];
-}
-
-// "without" is the head of a column that would be the same in every row.
-export function sessionTable(sessions, without = "") {
-  const columns = SESSIONS.filter(({ head }) => head !== without);
-  return table("Sessions", [...columns, offers("ActionService/RequestActions", sessionButtons)], sessions,
-    ({ name }) => name);
 }
 
 function hostHeading(host, pools) {
@@ -80,14 +65,15 @@ function hostHeading(host, pools) {
       host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
       offer("Restart", restart(host))
     ]),
-    element("div", { class: "card" }, hostTable(host), sessionHelperNote(host))
+    element("div", { class: "card" }, hostTable(host), hostFacts(host), sessionHelperNote(host))
   ];
 }
 
 // The answer to a caller's first question in one line.
-function summary({ isUser, sessions, waiting, decisions: [latest], decision }) {
+function summary({ isUser, sessions, waiting, decisions: [latest], decision, attempts }) {
   if (sessions.length > 0) {
-    return !decision && "No explanation is available: brokers keep only the latest 4,096 decisions.";
+    return !decision && "No explanation is available: the user did not come through Usher, or the decision is not "
+      + "among the latest 4,096.";
   }
   if (!isUser) {
     return !decision && "Not found. It does not exist or is no longer stored.";
@@ -96,30 +82,12 @@ function summary({ isUser, sessions, waiting, decisions: [latest], decision }) {
     return state("warning", `Waiting in the queue at position ${waiting[0].position}.`);
   }
   if (!latest) {
-    return state("notice", "No session, recent request or host matches this exact name.");
+    return state("notice", attempts.signIns.length > 0 || attempts.events?.length > 0
+      ? "No session." : "No session, recent request or host matches this exact name.");
   }
   return latest.chosenHost
     ? state("notice", `No session: the one on ${id(latest.chosenHost)} has ended, or the user never connected.`)
     : state("bad", `No session: ${word("Assignment.Rule", latest.rule)}.`);
-}
-
-function sessionButtons(session) {
-  switch (session.state) {
-    case "STATE_ACTIVE":
-    case "STATE_IDLE":
-      return [
-        offer("Message", message({ session: session.name, user: session.user })),
-        offer("Disconnect", disconnect(session)), offer("Log off", logOff(session)), offer("Reset", reset(session))
-      ];
-    case "STATE_DISCONNECTED": return [offer("Log off", logOff(session)), offer("Reset", reset(session))];
-    case "STATE_ENDED": return [];
-    default: return offer("End", end(session));
-  }
-}
-
-function condition(session) {
-  const level = { STATE_ACTIVE: "good", STATE_IDLE: "good", STATE_LOST: "bad" }[session.state] ?? "notice";
-  return state(level, `${word("Session.State", session.state)} for ${span((now() - session.stateTime) / 1000)}`);
 }
 
 function outcome(action) {

@@ -1,17 +1,15 @@
 // The hosts of the site or of one pool. The broker sorts and filters them, so the page holds a hundred of any number.
-import { chosen, link } from "./address.js";
+import { link } from "./address.js";
 import { ask, now } from "./api.js";
 import { message } from "./assist.js";
 import { offer, offers } from "./dialog.js";
-import { actions, bar, element, heading, remark, state, table } from "./dom.js";
+import { bar, element, heading, remark, state, table } from "./dom.js";
 import { drain, open, removeHost } from "./drain.js";
-import { options } from "./fields.js";
 import { addMachine } from "./join.js";
+import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
 import { readUsage, usageCard } from "./usage.js";
 import { count, id, many, percent, span, word } from "./words.js";
-
-const PAGE = 100;
 
 const ORDERS = new Map([
   ["trouble", "State"], ["name", "Name"], ["sessions", "Sessions"], ["cpu", "CPU"], ["memory", "Memory"]
@@ -45,18 +43,17 @@ export function show({ listed, usage }, { pools }, choice) {
   const columns = COLUMNS.filter(({ head }) => head !== "Pool" || !choice.pool)
     .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
   const buttons = offers("HostService/ControlHostLogons", (host) => hostButtons(host, pools));
-  const turn = (text, page) => element("a", { href: changed(choice, { page }) }, text);
   return [
     heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
       pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
+      pool && element("a", { href: link({ view: "pools" }) }, "Settings"),
       offer("Add a host", addMachine("host", pool ? [pool] : pools))),
     pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
     usage && usageCard(usage),
     element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },
       filters(choice, pools),
-      element("p", { class: "remark", role: "status" }, many(listed.totalSize, "host")),
+      pager("host", { shown: listed.hosts.length, next: listed.nextPageToken, total: listed.totalSize }, choice),
       listed.hosts.length > 0 && table("Hosts", [...columns, buttons], listed.hosts, (host) => host.name),
-      actions(choice.page && turn("First page", ""), listed.nextPageToken && turn("Next page", listed.nextPageToken)),
       listed.totalSize === 0 && !choice.named && !choice.only && remark("Hosts appear here after they join."))
   ];
 }
@@ -95,17 +92,12 @@ function sorting(order, choice) {
 }
 
 function filters(choice, pools) {
-  // Each key would otherwise be a step of the back button.
-  const set = (key) => ({ target }) => location.replace(changed(chosen(), { [key]: target.value }));
-  const select = (label, key, choices, kind) => element("label", { class: kind }, label,
-    element("select", { oninput: set(key) }, options(choices, choice[key])));
   return element("div", { class: "filters" },
-    element("label", null, "Name contains", element("input",
-      { type: "search", value: choice.named, maxlength: 63, autocapitalize: "none", oninput: set("named") })),
-    select("Pool", "pool", [["", "All"], ...pools.map(({ name }) => [id(name), id(name)])]),
-    select("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"]]),
+    textFilter("Name contains", choice, 63),
+    selectFilter("Pool", "pool", [["", "All"], ...pools.map(({ name }) => [id(name), id(name)])], choice),
+    selectFilter("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"]], choice),
     // In a narrow place the table has no heads to click on.
-    select("Sort by", "order", [...ORDERS], "narrow"));
+    selectFilter("Sort by", "order", [...ORDERS], choice, "narrow"));
 }
 
 function condition(host) {
@@ -120,7 +112,7 @@ function condition(host) {
 }
 
 function cpu(host) {
-  return isUp(host) ? percent(host.load.cpuPermille / 1000) : "–";
+  return isUp(host) && !host.agentlessAddress ? percent(host.load.cpuPermille / 1000) : "–";
 }
 
 function memory({ state, load }) {

@@ -9,8 +9,10 @@ const MOST = 200;
 
 // For what search.js found. The trial is the id of the resource to try; before is the last result.
 export async function readProspects({ sought, decisions, sessions }, trial, before) {
-  // Only a refusal keeps the groups.
-  const refusal = decisions.find(({ groups, clientAddress }) => groups.length > 0 || clientAddress);
+  // Only a refusal keeps the groups. They may have changed if the user has got in since.
+  const granted = decisions.findIndex(({ chosenHost }) => chosenHost);
+  const refusal = decisions.slice(0, granted < 0 ? decisions.length : granted)
+    .find(({ groups, clientAddress }) => groups.length > 0 || clientAddress);
   const { clientName, clientAddress, clientOs, gateway } = refusal ?? sessions[0] ?? {};
   const asker = { user: sought, clientName, clientAddress, clientOs, gateway, useKnownGroups: true };
   const list = (more) => ask("ResourceService/ListUserResources", { ...asker, ...more, showHidden: true, pageSize: MOST });
@@ -51,8 +53,10 @@ export function prospectCards({ listed, forecast, groups }, user) {
 function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups) {
   if (visibility === "VISIBILITY_ACCESS_DENIED") {
     const { owner, ruleId } = filters.at(-1);
-    if (!hasGroups && !ruleId) {
-      return state("warning", `no rule of ${owner} allows it, unless by a group`);
+    if (!hasGroups) {
+      return state("warning", ruleId
+        ? `rule ${ruleId} of ${owner} denies it, unless groups change that`
+        : `no rule of ${owner} allows it, unless by a group`);
     }
     return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}` : `denied: no rule of ${owner} allows it`);
   }

@@ -1,5 +1,6 @@
 // The columns of the reports, on the page and in CSV.
-import { bdi, burden, state } from "./dom.js";
+import { link } from "./address.js";
+import { bdi, burden, element, state } from "./dom.js";
 import { clock, count, id, plain } from "./words.js";
 
 /**
@@ -16,25 +17,40 @@ import { clock, count, id, plain } from "./words.js";
  */
 
 /** @param {string} word such as no-seat */
-function spoken(word) {
+export function spoken(word) {
   return word.replaceAll("-", " ").replace(/^sign (in|out)/, "sign-$1");
 }
 
 /** @param {AccessEvent} event */
 function what({ kind }) {
+  if (kind === "KIND_SHADOW") {
+    return "help-desk request";
+  }
   const text = spoken(plain(kind, "KIND_"));
   return /FAILED|REFUSED/.test(kind) ? state("warning", text) : text;
+}
+
+/**
+ * "carol asked to watch: declined" for a request of the help desk.
+ * @param {AccessEvent} event
+ */
+function why({ kind, detail, clientName, count: times }) {
+  if (kind === "KIND_SHADOW") {
+    const [mode, answer] = detail.split("-");
+    return [bdi(clientName || "somebody"), ` asked to ${mode === "view" ? "watch" : mode}: ${answer}`];
+  }
+  return [spoken(detail) || "–", times > 1 && ` (${count(times)}×)`];
 }
 
 /** @type {Column<AccessEvent>[]} */
 export const EVENT_COLUMNS = [
   { head: "Time", kind: "time", cell: ({ eventTime }) => clock(eventTime) },
   { head: "Event", cell: what },
-  { head: "User", cell: ({ user }) => bdi(user || "–") },
+  { head: "User", cell: ({ user }) => user ? element("a", { href: link({ find: user }) }, bdi(user)) : "–" },
   { head: "From", cell: ({ clientAddress }) => bdi(clientAddress || "–") },
   { head: "Resource", cell: ({ resource }) => id(resource) || "–" },
   { head: "Host", cell: ({ host }) => id(host) || "–" },
-  { head: "Detail", cell: ({ detail, count: times }) => [spoken(detail) || "–", times > 1 && ` (${count(times)}×)`] }
+  { head: "Detail", cell: why }
 ];
 
 /**

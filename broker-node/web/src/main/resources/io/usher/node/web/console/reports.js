@@ -1,16 +1,16 @@
 // The access record: totals, and for those who may see names, the latest events.
-import { chosen, link } from "./address.js";
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { saveCsv } from "./csv.js";
 import { announce } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
+import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { EVENT_COLUMNS, eventsAsCsv, totalColumns, totalsAsCsv } from "./report-rows.js";
 import { count, dayAndTime } from "./words.js";
 
 /**
  * @typedef {{ label: string, by?: string, kinds?: string[] }} Report totals by something, or events of some kinds
- * @typedef {{ only: string, days: string, named: string }} Choice
+ * @typedef {import("./paging.js").Choice} Choice
  * @typedef {{ gaps: { startTime: number | null, endTime: number }[], damagedFiles: string[] }} Omissions
  * @typedef {{ rows: any[], next: string, omissions: Omissions }} Page next is empty at the end
  */
@@ -28,16 +28,18 @@ const REPORTS = {
       "KIND_RENEWAL_REFUSED"]
   },
   usage: {
-    label: "Usage", kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END"]
+    label: "Usage",
+    kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END", "KIND_SHADOW"]
   },
+  shadowing: { label: "Watching and control", kinds: ["KIND_SHADOW"] },
   events: { label: "All events", kinds: [] }
 };
 
 const PERIODS = [["1", "Today"], ["", "Last 7 days"], ["30", "Last 30 days"], ["90", "Last 90 days"],
   ["365", "Last 365 days"]];
 
-const SHOWN_EVENTS = 100;
-const SHOWN_TOTALS = 1000;
+// The longest period fits on one page.
+const SHOWN_DAYS = 365;
 const MOST_SAVED = 100_000;
 // A report is read again after this many times as long as it took, so that an open page does not keep a broker busy.
 const REST = 50;
@@ -93,8 +95,8 @@ export async function read(choice, site, before) {
     return before;
   }
   const report = reportOf(choice);
-  const pageSize = report.by ? SHOWN_TOTALS : SHOWN_EVENTS;
-  const page = await readPage(report, filterOf(choice), { pageSize, from: "" });
+  const pageSize = report.by === "day" ? SHOWN_DAYS : PAGE;
+  const page = await readPage(report, filterOf(choice), { pageSize, from: choice.page });
   return { ...page, freshUntil: began + (performance.now() - began) * REST };
 }
 
@@ -129,24 +131,27 @@ export function show({ rows, next, omissions }, site, choice) {
     element("div", { class: "card" },
       filters(choice),
       notes(omissions),
-      rows.length === 0 ? remark("Nothing was recorded in this period.") : table(
-        label, by ? totalColumns(by) : EVENT_COLUMNS, rows, (/** @type {any} */ row) => row.position ?? `/${row.key}`),
-      next !== "" && remark(`The ${by ? "first" : "latest"} ${count(rows.length)} rows. Download CSV has all.`))
+      pager(by ?? "event", { shown: rows.length, next }, choice),
+      rows.length === 0 ? remark(nothing(choice, next)) : table(
+        label, by ? totalColumns(by) : EVENT_COLUMNS, rows, (/** @type {any} */ row) => row.position ?? `/${row.key}`))
   ];
 }
 
 /** @param {Choice} choice */
 function filters(choice) {
-  /** @type {(key: string) => (event: { target: HTMLInputElement }) => void} */
-  const set = (key) => ({ target }) => location.replace(link({ ...chosen(), [key]: target.value }));
-  /** @type {(label: string, key: "only" | "days", choices: string[][]) => unknown} */
-  const select = (label, key, choices) => element("label", null, label, element("select", { oninput: set(key) },
-    choices.map(([value, text]) => element("option", { value, selected: value === choice[key] }, text))));
   return element("div", { class: "filters" },
-    select("Report", "only", offered().map(([key, { label }]) => [key, label])),
-    select("Period", "days", PERIODS),
-    seesNames() && element("label", null, "Only this user", element("input",
-      { type: "search", value: choice.named, maxlength: 256, autocapitalize: "none", oninput: set("named") })));
+    selectFilter("Report", "only", offered().map(([key, { label }]) => [key, label]), choice),
+    selectFilter("Period", "days", PERIODS, choice),
+    seesNames() && textFilter("Only this user", choice));
+}
+
+/**
+ * @param {Choice} choice
+ * @param {string} next
+ */
+function nothing(choice, next) {
+  const isFiltered = choice.named || choice.page || next || reportOf(choice).kinds?.length;
+  return isFiltered ? "No matches on this page." : "Nothing was recorded in this period.";
 }
 
 /** @param {Omissions} omissions */

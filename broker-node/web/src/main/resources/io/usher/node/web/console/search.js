@@ -1,5 +1,7 @@
 // Finds users, sessions, hosts and decisions by a name or an id.
 import { ask, present } from "./api.js";
+import { PAGE as SHOWN } from "./paging.js";
+import { readSessions } from "./session-rows.js";
 import { id } from "./words.js";
 
 const SESSION = /^(sessions\/)?s-\d+-\d+$/;
@@ -11,9 +13,10 @@ const PAGE = 1000;
 
 const LATEST = 8;
 
-// Reads everything about the search text; chosen is the decision to explain, empty for the latest.
-export async function find(sought, chosen) {
-  const host = sought.startsWith("hosts/") && await findHost(sought);
+// Reads everything about the search text; chosen is the decision to explain, empty for the latest, and page
+// the token of a page of a host's sessions.
+export async function find(sought, chosen, page) {
+  const host = sought.startsWith("hosts/") && await findHost(sought, page);
   if (host) {
     return host;
   }
@@ -26,18 +29,17 @@ export async function find(sought, chosen) {
   if (isKnown(ofUser)) {
     return ofUser;
   }
-  return await findHost(sought) ?? named ?? ofUser;
+  return await findHost(sought, page) ?? named ?? ofUser;
 }
 
 // The host of this name with its sessions; null where there is none.
-async function findHost(sought) {
+async function findHost(sought, page) {
   const name = `hosts/${id(sought)}`;
   const found = await present(ask("HostService/GetHost", { name }));
   if (!found) {
     return null;
   }
-  const listed = await ask("SessionService/ListSessions", { host: name, pageSize: 1000 });
-  return { sought, host: found.host, sessions: listed.sessions, waiting: [], decisions: [] };
+  return { sought, host: found.host, ...await readSessions({ host: name }, SHOWN, page), waiting: [], decisions: [] };
 }
 
 function isKnown({ sessions, waiting, decision }) {

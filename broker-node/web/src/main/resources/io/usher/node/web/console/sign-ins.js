@@ -2,17 +2,17 @@
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { offer } from "./dialog.js";
-import { actions, bdi, card, element, remark, table } from "./dom.js";
-import { EVENT_COLUMNS } from "./report-rows.js";
+import { actions, bdi, card, element, remark, state, table } from "./dom.js";
+import { EVENT_COLUMNS, spoken } from "./report-rows.js";
 import { clock, isolated, plain } from "./words.js";
 
 /** @typedef {{ method: string, clientAddress: string, gateway: string, createTime: number }} SignIn */
 /** @typedef {import("./report-rows.js").AccessEvent} AccessEvent */
-/** @typedef {{ signIns: SignIn[], events?: AccessEvent[] }} Attempts */
+/** @typedef {{ signIns: SignIn[], events?: AccessEvent[], shadowed?: AccessEvent[] }} Attempts */
 
 const WEEK = 7 * 24 * 3_600_000;
 const LATEST = 10;
-const KINDS = ["KIND_SIGN_IN", "KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED"];
+export const FAILURES = ["KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED"];
 
 /** @type {import("./report-rows.js").Column<SignIn>[]} */
 const COLUMNS = [
@@ -27,14 +27,39 @@ const COLUMNS = [
  * @returns {Promise<Attempts>}
  */
 export async function readSignIns(user) {
-  const filter = { user, kinds: KINDS, startTime: new Date(now() - WEEK).toISOString() };
-  const [{ signIns }, recorded] = await Promise.all([
+  const [{ signIns }, events, shadowed] = await Promise.all([
     ask("SignInService/ListSignIns", { user, pageSize: LATEST }),
-    may("ReportService/ListAccessEvents")
-      ? ask("ReportService/ListAccessEvents", { filter, newestFirst: true, pageSize: LATEST }).catch(withoutRecord)
-      : undefined
+    latestEvents({ user, kinds: ["KIND_SIGN_IN", ...FAILURES] }, WEEK, LATEST),
+    latestEvents({ user, kinds: ["KIND_SHADOW"] }, WEEK, LATEST)
   ]);
-  return { signIns, events: recorded?.events };
+  return { signIns, events, shadowed };
+}
+
+/**
+ * The newest first; undefined where the caller may not read the access record, or the site has none.
+ * @param {{ user?: string, kinds: string[] }} wanted
+ * @param {number} period in milliseconds
+ * @param {number} pageSize
+ * @returns {Promise<AccessEvent[] | undefined>}
+ */
+export async function latestEvents(wanted, period, pageSize) {
+  if (!may("ReportService/ListAccessEvents")) {
+    return undefined;
+  }
+  const filter = { ...wanted, startTime: new Date(now() - period).toISOString() };
+  const recorded = await ask("ReportService/ListAccessEvents", { filter, newestFirst: true, pageSize })
+    .catch(withoutRecord);
+  return recorded?.events;
+}
+
+/**
+ * Why the latest attempt to sign in failed, if it did.
+ * @param {Attempts | false | undefined} attempts
+ */
+export function signInProblem(attempts) {
+  const latest = attempts && attempts.events?.find(({ kind }) => kind.startsWith("KIND_SIGN_IN"));
+  return latest && latest.kind === "KIND_SIGN_IN_FAILED"
+    && state("warning", `The latest sign-in failed (${clock(latest.eventTime)}): ${spoken(latest.detail)}.`);
 }
 
 /**
@@ -57,11 +82,18 @@ export function signInCard({ signIns, events }, user) {
     signIns.length > 0
       ? table("Current sign-ins", COLUMNS, signIns, (/** @type {SignIn} */ one) => `${signIns.indexOf(one)}`)
       : remark("Not signed in at a portal."),
-    element("h3", null, "Attempts of the last 7 days"),
+    element("h3", null, "Latest attempts, within 7 days"),
     events?.length
       ? table("Attempts", columns, events, (/** @type {AccessEvent} */ { position }) => position)
       : remark(events ? "None." : "To see them you need the role reporter, on a site with an access record."),
     actions(offer("Unlock", unlock(user)), signIns.length > 0 && offer("Sign out", signOut(user))));
+}
+
+/** @param {Attempts} attempts */
+export function shadowCard({ shadowed = [] }) {
+  const columns = EVENT_COLUMNS.filter(({ head }) => ["Time", "Host", "Detail"].includes(head));
+  return shadowed.length > 0 && card("Watching and control, within 7 days",
+    table("Watching and control", columns, shadowed, (/** @type {AccessEvent} */ { position }) => position));
 }
 
 /** @param {string} user */

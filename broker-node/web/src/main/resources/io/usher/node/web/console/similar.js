@@ -2,6 +2,7 @@
 import { link } from "./address.js";
 import { ask } from "./api.js";
 import { bdi, card, element, remark, table } from "./dom.js";
+import { readSessions } from "./session-rows.js";
 import { id } from "./words.js";
 
 /** @typedef {{ name: string, kind: string, find: string }} Match */
@@ -16,7 +17,7 @@ const MAX_HOST_ID = 63;
 export async function readSimilar(sought) {
   const text = sought.toLowerCase();
   const [{ sessions }, { signIns }, { hosts }] = await Promise.all([
-    ask("SessionService/ListSessions", { userContains: text, pageSize: 100 }),
+    readSessions({ userContains: text }, 100),
     ask("SignInService/ListSignIns", { userContains: text, pageSize: 100 }),
     text.length > MAX_HOST_ID ? { hosts: [] } : ask("HostService/ListHosts", { idContains: text, pageSize: MOST + 1 })
   ]);

@@ -1,7 +1,7 @@
 // Whether the site is healthy, and if not, its problems.
 import { isInPortal, link } from "./address.js";
-import { element, heading, remark, state } from "./dom.js";
-import { leaderless, leadership, troubles } from "./health.js";
+import { element, heading, state } from "./dom.js";
+import { leaderless, troubles } from "./health.js";
 import { clock, count, many, sentence, span } from "./words.js";
 
 const MOST = 6;
@@ -15,14 +15,14 @@ export function verdict({ status, pools }) {
   return element("section", { class: "headline", "aria-label": "Site health" },
     // Screen readers announce only changes of the headline, since figures change all the time.
     heading(element("span", { role: "status" }, state(level, headline))),
-    remark(leadership(status)),
     troubleList(found));
 }
 
 export function troubleList(found) {
   return [
     found.length > 0 && element("ul", { class: "troubles" }, found.slice(0, MOST).map(trouble)),
-    found.length > MOST && remark(`${count(found.length - MOST)} more, see below.`)
+    found.length > MOST && element("details", null, element("summary", null, `${count(found.length - MOST)} more`),
+      element("ul", { class: "troubles" }, found.slice(MOST).map(trouble)))
   ];
 }
 

@@ -1,0 +1,123 @@
+// Says in a sentence what an entry of the audit log is about.
+import { id, sentence } from "./words.js";
+
+/**
+ * @typedef {{ object: string, field: string, before: string, after: string }} Change
+ * @typedef {{ command: string, reverts: string, hasMore: boolean, changes: Change[] }} Entry
+ */
+
+/**
+ * By the first word of a command, for those that need no sentence of their own.
+ * @type {Record<string, string>}
+ */
+const VERBS = {
+  Add: "added", Create: "created", Delete: "deleted", Disconnect: "disconnected", End: "ended", Found: "founded",
+  Move: "moved", Register: "registered", Remove: "removed", Set: "set", Update: "changed"
+};
+
+/** @type {Record<string, string>} */
+const LOGON_CONTROLS = { ENABLED: "enabled", DRAIN: "drained", DRAIN_UNTIL_RESTART: "drained", DISABLED: "disabled" };
+
+/** @type {Record<string, string>} */
+const ACTIONS = {
+  MESSAGE: "sent a message to users on", LOG_OFF: "requested a log-off on", DISCONNECT: "requested a disconnect on",
+  RESET: "requested a session reset on", REBOOT: "requested a restart of"
+};
+
+/** @type {Record<string, (entry: Entry) => string>} */
+const SENTENCES = {
+  ChangeSettings: () => "applied several settings at once",
+  ControlHostLogons: logonControl,
+  ControlPoolLogons: logonControl,
+  CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${value(entry, "owner")}`,
+  CreateJoinToken: (entry) => `created ${token(entry)}`,
+  DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${value(entry, "owner")}`,
+  GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${name(entry, "roles/")}`,
+  PromoteBroker: () => "asked for a change of the primary",
+  RaiseFeatureLevel: () => "raised the site's feature level",
+  RecordLead: (entry) => `broker ${name(entry, "brokers/")} became the primary`,
+  RedeemJoinToken: (entry) => `enrolled ${value(entry, "joined") || "a machine or user"}`,
+  RequestActions: (entry) =>
+    `${ACTIONS[value(entry, "action").split(" ")[0]] ?? "requested an action on"} ${things(entry, "hosts/")}`,
+  ResetSecondFactors: (entry) => `reset the second factors of ${name(entry, "users/")}`,
+  RevokeCertificates: (entry) => `revoked the certificates of ${name(entry, "certificates/")}`,
+  RevokeJoinToken: (entry) => `revoked ${token(entry)}`,
+  RevokeRole: (entry) => `revoked the role ${value(entry, "role").toLowerCase()} from ${name(entry, "roles/")}`,
+  RunScheduleStep: (entry) => `ran a step of ${things(entry, "schedules/")}`,
+  SetLogTime: () => "corrected the site's clock",
+  SignOutUser: (entry) => `signed out ${name(entry, "users/")}`,
+  StandIn: () => "a standby broker took an absent one's place",
+  StartRotation: () => "started to replace the CA",
+  UnlockSignIn: (entry) => `unlocked the sign-in of ${name(entry, "users/")}`
+};
+
+/**
+ * "Changed pool office". The command of a later release is spelled out.
+ * @param {Entry} entry
+ */
+export function described(entry) {
+  const [verb, ...nouns] = entry.command.split(/(?=[A-Z])/);
+  const noun = nouns.join(" ").toLowerCase();
+  // A command also changes other objects than the one that it names, such as the sessions of a removed host.
+  const object = entry.changes.map((change) => thing(change.object)).find((text) => text.startsWith(`${noun} `));
+  const text = SENTENCES[entry.command]?.(entry) ?? `${VERBS[verb] ?? verb} ${object ?? noun}`;
+  return entry.reverts ? `Undid change ${entry.reverts}: ${text}` : sentence(text).slice(0, -1);
+}
+
+/**
+ * Whether the fields add to the sentence. Those of an object that came or went would fill the page.
+ * @param {Entry} entry
+ */
+export function isAboutFields({ command, changes }) {
+  return changes.length > 0
+    && !/^(Create|Delete|Add|Re[cdgmqsv]|Found|Grant|Disconnect|End|SignOut|Unlock)/.test(command);
+}
+
+/**
+ * "notification rule full" of notificationRules/full.
+ * @param {string} object
+ */
+export function thing(object) {
+  const [kind, ...rest] = object.split("/");
+  const words = kind.replace(/[A-Z]/g, " $&").toLowerCase();
+  return rest.length === 0 ? words : `${words.replace(/s$/, "")} ${rest.join("/")}`;
+}
+
+/**
+ * The objects of one kind: "host h1", or "3 hosts".
+ * @param {Entry} entry
+ * @param {string} prefix
+ */
+function things({ changes, hasMore }, prefix) {
+  const all = [...new Set(changes.map(({ object }) => object).filter((object) => object.startsWith(prefix)))];
+  const kind = prefix.slice(0, -1);
+  if (hasMore || all.length === 0) {
+    return all.length > 1 ? `${all.length} or more ${kind}` : `one or more ${kind}`;
+  }
+  return all.length === 1 ? thing(all[0]) : `${all.length} ${kind}`;
+}
+
+/** @type {(entry: Entry, prefix: string) => string} */
+function name({ changes }, prefix) {
+  return changes.find(({ object }) => object.startsWith(prefix))?.object.slice(prefix.length) ?? "(not recorded)";
+}
+
+/**
+ * The new value of a field, or else the one that it lost.
+ * @type {(entry: Entry, wanted: string) => string}
+ */
+function value({ changes }, wanted) {
+  const change = changes.find(({ field }) => field === wanted);
+  return change ? change.after || change.before : "";
+}
+
+/** @param {Entry} entry */
+function logonControl(entry) {
+  return `${LOGON_CONTROLS[value(entry, "logonControl")] ?? "set the logons of"} ${things(entry, "hosts/")}`;
+}
+
+/** @param {Entry} entry */
+function token(entry) {
+  const [purpose, user, pool] = ["purpose", "user", "pool"].map((field) => value(entry, field));
+  return `a join token for ${user ? `user ${user}` : `${purpose.toLowerCase()}s`}${pool && ` of pool ${id(pool)}`}`;
+}

@@ -1,0 +1,22 @@
+// Where a host is, and what its agent has said about itself.
+import { now } from "./api.js";
+import { bdi, element } from "./dom.js";
+import { dayAndTime, span } from "./words.js";
+
+/**
+ * @param {{ state: string, stateTime: number, endpoint: string, agentlessAddress: string, agentVersion: string,
+ *   description: string }} host
+ */
+export function hostFacts({ state, stateTime, endpoint, agentlessAddress, agentVersion, description }) {
+  const since = `${dayAndTime(stateTime)} (${span((now() - stateTime) / 1000)})`;
+  // Brokers do not know when a machine booted: this time also begins anew when only its agent restarts.
+  const up = agentlessAddress ? "Reachable since" : "Agent connected since";
+  const facts = [
+    ["Address", agentlessAddress || endpoint],
+    ["Agent version", agentlessAddress ? "no agent" : agentVersion || "not reported"],
+    [state === "STATE_UP" ? up : "Lost since", since],
+    ["Description", description]
+  ];
+  return element("dl", { class: "facts" }, facts.map(([name, value]) =>
+    value && element("div", null, element("dt", null, name), element("dd", null, bdi(value)))));
+}
