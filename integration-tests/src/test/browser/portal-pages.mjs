@@ -1,5 +1,6 @@
 // The pages of the portal, without a desktop: PortalPagesIT.
 import assert from "node:assert/strict";
+import { branding } from "./portal-branding-steps.mjs";
 import { secondFactor } from "./portal-factor-steps.mjs";
 import { realServers } from "./portal-server-steps.mjs";
 import { spawn } from "node:child_process";
@@ -7,7 +8,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { withBrowser } from "./browser.mjs";
-import { picture, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
+import { inThreeWidths, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
 const HOSTILE = "<img src=x onerror=alert(1)>";
@@ -38,15 +39,6 @@ function publish() {
   const file = `${process.argv[2]}.yaml`;
   writeFileSync(file, SETTINGS);
   usher("apply", "-f", file);
-}
-
-async function inThreeWidths(page, name) {
-  for (const [width, height, colorScheme] of [[360, 720, "light"], [768, 720, "dark"], [1280, 720, "light"]]) {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ colorScheme });
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits ${width}`);
-    await picture(page, `${name}-${width}`);
-  }
 }
 
 const waiting = () => usher("queue", "list").queueEntries;
@@ -137,6 +129,7 @@ async function staff(browser, carol) {
     await bob.getByText("desks").first().waitFor();
     assert.equal((await consoleCall(bob, "RoleService/GetCaller")).caller.identity, "user:bob");
     assert.equal((await consoleCall(bob, "PoolService/DeletePool", { name: "pools/empty" })).code, "permission_denied");
+    assert.equal((await consoleCall(bob, "BackupService/SaveBackup")).code, "permission_denied");
     assert.deepEqual(bob.faults, []);
   });
   await step("the link of 'usher console' signs the administrator in, and leaves the address", async () => {
@@ -153,6 +146,8 @@ async function staff(browser, carol) {
     for (const method of ["SignInAttemptService/UnlockSignIn", "SignInService/SignOutUser"]) {
       assert.ok((await consoleCall(page, method, { user: "bob" })).header, method);
     }
+    await page.getByRole("navigation").getByRole("link", { name: "Backups" }).click();
+    await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download backup" }).click()]);
   });
 }
 
@@ -163,6 +158,7 @@ await withBrowser(async (browser) => {
   await tiles(page);
   await seats(page);
   await step("another page can neither frame the portal nor sign her out", () => forgery(page));
+  await branding(browser, portal);
   await staff(browser, page);
   await realServers(browser);
   await secondFactor(browser, page);

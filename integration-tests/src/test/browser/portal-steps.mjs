@@ -1,4 +1,5 @@
 // What the stories of the portal share.
+import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -59,4 +60,13 @@ export async function signIn(page, user, password) {
 
 export async function picture(page, name) {
   await page.screenshot({ path: join(site.pictures, `${name}.png`) });
+}
+
+export async function inThreeWidths(page, name) {
+  for (const [width, height, colorScheme] of [[360, 720, "light"], [768, 720, "dark"], [1280, 720, "light"]]) {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme });
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits ${width}`);
+    await picture(page, `${name}-${width}`);
+  }
 }
