@@ -133,6 +133,8 @@ async function signIn(event) {
   form.setAttribute("aria-busy", "false");
   byId("password").value = "";
   byId("password").focus();
+  // A long sign-in notice pushes the reason for a refusal out of the window.
+  byId("problem").scrollIntoView({ block: "nearest" });
 }
 
 async function start() {
