@@ -82,7 +82,7 @@ class PackageIT {
 
         assertThat(run("find", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
                         .lines())
-                .containsExactlyInAnyOrder("usher-session", "show-message");
+                .containsExactlyInAnyOrder("usher-session", "show-message", "share-screen");
         assertThat(run("find", session.toString(), "-perm", "644", "-printf", "%P\\n")
                         .lines())
                 .contains("__main__.py", "usher_session/session.py", "tint2rc", "themes/Usher/openbox-3/themerc");

@@ -2,6 +2,7 @@ package io.usher.node.broker;
 
 import static io.usher.node.agent.logon.FakeAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -45,6 +46,9 @@ import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.ShadowServiceGrpc;
+import io.usher.proto.v1.StartShadowRequest;
+import io.usher.proto.v1.StartShadowResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -142,6 +147,8 @@ class LogonServiceTest {
         assertThat(password.reason()).isEqualTo("NO_HOST_CHECKS_PASSWORDS");
         assertThat(logon.reason()).isEqualTo("HOST_PREPARES_NO_LOGONS");
         assertThat(List.of(password.code(), logon.code())).containsOnly(Status.Code.FAILED_PRECONDITION);
+        assertThatThrownBy(() -> shadow(session)).hasMessageContaining("needs xrdp, and an agent of this release");
+        assertThat(Errors.of(() -> shadow("sessions/s-999-0")).reason()).isEqualTo("SESSION_NOT_FOUND");
     }
 
     @Test
@@ -306,6 +313,14 @@ class LogonServiceTest {
         agent.start();
         await().atMost(LIMIT)
                 .until(() -> agent.status().toCompletableFuture().join().leaseHeld());
+    }
+
+    private StartShadowResponse shadow(String session) {
+        return ShadowServiceGrpc.newBlockingStub(portal)
+                .startShadow(StartShadowRequest.newBuilder()
+                        .setSession(session)
+                        .setAttempt(UUID.randomUUID().toString())
+                        .build());
     }
 
     private String assign(String user, String resource) {

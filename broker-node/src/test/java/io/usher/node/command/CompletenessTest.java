@@ -256,6 +256,7 @@ class CompletenessTest {
         services.add(AgentServiceGrpc.SERVICE_NAME.replace("usher.v1.", ""));
         services.add("AcmeService");
         services.add("LogonService");
+        services.add("ShadowService");
         services.add("AssignmentService");
 
         assertThat(services).isEqualTo(servicesOfThePackage());

@@ -169,7 +169,8 @@ class HostNamesTest {
                     .join();
             return direction instanceof Direction.To to
                     ? to.way().addresses().stream()
-                            .map(address -> address.getAddress().getHostAddress())
+                            .map(address ->
+                                    ((InetSocketAddress) address).getAddress().getHostAddress())
                             .toList()
                     : List.of();
         }

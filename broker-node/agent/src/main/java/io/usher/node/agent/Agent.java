@@ -368,6 +368,7 @@ public final class Agent implements AutoCloseable {
     private void seen(List<ObservedSession> sessions) {
         presence.observe(sessions, parts.clock().sinceBoot());
         helpers.observed(sessions);
+        parts.questions().shadows().ifPresent(shadows -> shadows.observed(sessions));
         redemptions.seen(parts.sessions().unserved(), parts.clock().sinceBoot());
         if (!hasBegun) {
             hasBegun = true;

@@ -2,6 +2,8 @@ package io.usher.node.agent;
 
 import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.session.ObservedSession;
+import io.usher.node.agent.shadow.Shadows;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Register;
 import io.usher.proto.v1.ConnectResponse.Question;
@@ -14,11 +16,18 @@ import java.util.concurrent.CompletionStage;
  *
  * @param logons answers portals; empty for a host that does not
  * @param applications reports the installed applications; empty for a host that does not
+ * @param shadows shares screens with the help desk; empty for a host that does not
  */
-public record AgentQuestions(Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications) {
+public record AgentQuestions(
+        Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications, Optional<Shadows> shadows) {
 
     /** For a simulated host. */
     public static final AgentQuestions NONE = new AgentQuestions(Optional.empty(), Optional.empty());
+
+    /** For a host that shares no screens. */
+    public AgentQuestions(Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications) {
+        this(logons, applications, Optional.empty());
+    }
 
     /** Returns the fields of a registration that tell brokers what they may ask. */
     Register capabilities() {
@@ -27,17 +36,28 @@ public record AgentQuestions(Optional<LogonAnswers> logons, Optional<Application
                 .setChecksPasswords(logons.filter(LogonAnswers::checksPasswords).isPresent())
                 .setChecksAccounts(logons.filter(LogonAnswers::checksPasswords).isPresent())
                 .setListsApplications(applications.isPresent())
+                .setSharesScreens(shadows.isPresent())
                 .build();
     }
 
     /** Called by the agent's loop, and does not block it. */
     CompletionStage<Answer> answer(Question question, Presence presence) {
-        Optional<CompletionStage<Answer>> answer = question.hasApplications()
-                ? applications.map(installed -> installed.answer(question))
-                : logons.map(accounts -> accounts.answer(
+        Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {
+            case APPLICATIONS -> applications.map(installed -> installed.answer(question));
+            case SHADOW ->
+                shadows.map(host -> host.answer(
+                                question.getShadow(),
+                                presence.desktop(
+                                        question.getShadow().getRequest().getSession()))
+                        .thenApply(result ->
+                                result.toBuilder().setId(question.getId()).build()));
+            default ->
+                logons.map(accounts -> accounts.answer(
                         question,
                         presence.names(),
-                        presence.desktopOwner(question.getPrepareLogon().getSession())));
+                        presence.desktop(question.getPrepareLogon().getSession())
+                                .map(ObservedSession::user)));
+        };
         return answer.orElseGet(() -> CompletableFuture.completedFuture(Answer.newBuilder()
                 .setId(question.getId())
                 .setOutcome(Answer.Outcome.OUTCOME_IMPOSSIBLE)

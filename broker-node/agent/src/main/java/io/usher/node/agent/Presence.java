@@ -2,7 +2,6 @@ package io.usher.node.agent;
 
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
-import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.XDisplay;
@@ -76,14 +75,13 @@ final class Presence {
         return names;
     }
 
-    /** Returns the host's name of the user whose desktop belongs to sessions/{session}, if it has one already. */
-    Optional<UserName> desktopOwner(String session) {
+    /** Returns the desktop of sessions/{session}, if it has one already. */
+    Optional<ObservedSession> desktop(String session) {
         return observed.stream()
                 .flatMap(List::stream)
                 .filter(desktop -> Optional.ofNullable(sessionOfKey.get(desktop.key()))
                         .filter(id -> AgentResourceNames.session(id).equals(session))
                         .isPresent())
-                .map(ObservedSession::user)
                 .findFirst();
     }
 

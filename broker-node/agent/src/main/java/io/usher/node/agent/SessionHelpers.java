@@ -138,7 +138,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
             Duration now = clock.sinceBoot();
             // A new desktop proves the password by itself.
             boolean awaitsLogon = owners.admitted(ticket, result, now)
-                    && presence.desktopOwner(session).isPresent();
+                    && presence.desktop(session).isPresent();
             launches.admitted(session, ticket.fence().toString(), result, awaitsLogon, now);
         }
     }

@@ -1,5 +1,7 @@
 package io.usher.node.rdp;
 
+import java.nio.file.Path;
+
 /** The decision whether a client may enter a host. */
 public sealed interface Admission {
 
@@ -10,6 +12,13 @@ public sealed interface Admission {
      * @param listener is notified of the state of the connection
      */
     record Admitted(String session, ConnectionListener listener) implements Admission {}
+
+    /**
+     * The client goes to an RDP server at a Unix socket instead of the session host.
+     *
+     * @param session session that it sees, for the log
+     */
+    record ToSocket(String session, Path socket, ConnectionListener listener) implements Admission {}
 
     /**
      * The client may not enter.

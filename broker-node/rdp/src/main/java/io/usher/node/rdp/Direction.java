@@ -1,6 +1,6 @@
 package io.usher.node.rdp;
 
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public sealed interface Direction {
      * @param addresses are tried in this order until one accepts the connection; at least one
      * @param ticket routing token that is sent there, at most as long as a ticket; empty for none
      */
-    record Way(List<InetSocketAddress> addresses, Optional<String> ticket) {
+    record Way(List<? extends SocketAddress> addresses, Optional<String> ticket) {
         public Way {
             addresses = List.copyOf(addresses);
             if (addresses.isEmpty()) {

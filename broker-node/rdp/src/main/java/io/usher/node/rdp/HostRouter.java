@@ -1,6 +1,7 @@
 package io.usher.node.rdp;
 
 import io.usher.node.wire.HostNames;
+import io.usher.node.wire.Sockets;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +67,10 @@ public final class HostRouter implements Router {
                     admitted.session(),
                     new Direction.Way(addresses, Optional.empty()),
                     new Witness(admitted.listener()));
+        }
+        if (admission instanceof Admission.ToSocket local) {
+            Direction.Way way = new Direction.Way(List.of(Sockets.at(local.socket())), Optional.empty());
+            return new Direction.To(local.session(), way, local.listener());
         }
         return new Direction.Away(((Admission.Refused) admission).reason(), "");
     }

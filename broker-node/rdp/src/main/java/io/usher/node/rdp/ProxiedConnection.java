@@ -9,6 +9,7 @@ import io.netty.util.concurrent.Future;
 import io.usher.node.wire.Sockets;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -145,8 +146,6 @@ final class ProxiedConnection {
         client.closeFuture().addListener(closed -> limit.cancel(false));
         Bootstrap bootstrap = new Bootstrap()
                 .group(client.eventLoop())
-                .channel(Sockets.connecting())
-                .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .handler(new FirstAnswer(
                         client,
@@ -159,7 +158,12 @@ final class ProxiedConnection {
                             stopStarting();
                         },
                         () -> turnAway(admitted, "session_host_down")));
-        Sockets.endWhenSilent(bootstrap::option);
+        if (Sockets.isFile(admitted.way().addresses().get(0))) {
+            bootstrap.channel(Sockets.connectingToFile());
+        } else {
+            bootstrap.channel(Sockets.connecting()).option(ChannelOption.TCP_NODELAY, true);
+            Sockets.endWhenSilent(bootstrap::option);
+        }
         int addresses = admitted.way().addresses().size();
         if (addresses > 1) {
             // An address that neither accepts the connection nor refuses it leaves the others their share of the time.
@@ -172,16 +176,17 @@ final class ProxiedConnection {
     /** Tries the first address of a route, and then the remaining ones. */
     private void connect(FirstPacket packet, Direction.To admitted, Bootstrap bootstrap) {
         Direction.Way way = admitted.way();
-        InetSocketAddress address = way.addresses().get(0);
-        List<InetSocketAddress> others =
+        SocketAddress address = way.addresses().get(0);
+        List<? extends SocketAddress> others =
                 way.addresses().subList(1, way.addresses().size());
         ChannelFuture connecting = bootstrap.connect(address);
         client.closeFuture().addListener(closed -> connecting.channel().close());
         connecting.addListener(connected -> {
             if (connected.isSuccess()) {
                 Channel host = connecting.channel();
-                admitted.listener()
-                        .reached((InetSocketAddress) host.localAddress(), (InetSocketAddress) host.remoteAddress());
+                if (host.remoteAddress() instanceof InetSocketAddress remote) {
+                    admitted.listener().reached((InetSocketAddress) host.localAddress(), remote);
+                }
                 splice(packet.routed(way.ticket()), host);
             } else if (client.isOpen()) {
                 LOG.warn(

@@ -20,6 +20,7 @@ import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.HostAccountRechecks;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.agent.LogonGrpc;
+import io.usher.node.api.agent.ShadowGrpc;
 import io.usher.node.api.application.ApplicationGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.ClockCheck;
@@ -150,6 +151,7 @@ final class BrokerServices {
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, parts, threads),
                 logons(calls, notices, door),
+                new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
         SiteServices services =

@@ -33,6 +33,7 @@ import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.BrokerAgents.PasswordHosts;
 import io.usher.node.api.agent.BrokerAgents.SurveyReply;
 import io.usher.node.api.agent.LogonGrpc;
+import io.usher.node.api.agent.ShadowGrpc;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
@@ -97,7 +98,10 @@ abstract class SignedInSite {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), 1 << 20),
                 new Health(),
                 door,
-                List.of(new LogonGrpc(calls, () -> List.of(agents), door.signIns()), new ResourceGrpc(calls)));
+                List.of(
+                        new LogonGrpc(calls, () -> List.of(agents), door.signIns()),
+                        new ShadowGrpc(calls, () -> List.of(agents)),
+                        new ResourceGrpc(calls)));
         channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();
         logons = LogonServiceGrpc.newBlockingStub(channel);

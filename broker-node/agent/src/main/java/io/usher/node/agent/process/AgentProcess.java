@@ -22,6 +22,7 @@ import io.usher.node.agent.session.RebootCommandSource;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.UtmpSessionSource;
 import io.usher.node.agent.session.XrdpSessionSource;
+import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
 import io.usher.node.enrollment.CertificateRenewal;
@@ -110,7 +111,9 @@ public final class AgentProcess implements AutoCloseable {
             Agent agent = new Agent(settings(config), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
-                listener = Optional.of(open(config.door().get(), agent));
+                listener = Optional.of(open(
+                        config.door().get(),
+                        new AgentTicketPolicy(agent, parts.questions().shadows())));
             }
             agent.start();
             LOG.info("the agent of host={} has started", config.host().id());
@@ -193,7 +196,11 @@ public final class AgentProcess implements AutoCloseable {
         boolean isSessionHost = !(config.source() instanceof AgentConfig.Source.Command);
         return new AgentQuestions(
                 Optional.of(logons(config, clock)),
-                isSessionHost ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty());
+                isSessionHost ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty(),
+                config.source() instanceof AgentConfig.Source.Xrdp
+                                && config.door().isPresent()
+                        ? Optional.of(Shadows.ofThisMachine(clock))
+                        : Optional.empty());
     }
 
     private static LogonAnswers logons(AgentConfig config, BootClock clock) {
@@ -246,13 +253,13 @@ public final class AgentProcess implements AutoCloseable {
         return new XrdpSessionSource(clock);
     }
 
-    private static RdpListener open(AgentConfig.Door place, Agent agent) throws IOException {
+    private static RdpListener open(AgentConfig.Door place, AgentTicketPolicy policy) throws IOException {
         ListenerSettings settings = new ListenerSettings(
                 new InetSocketAddress(place.listen().host(), place.listen().port()),
                 InetSocketAddress.createUnresolved(
                         place.sessionHost().host(), place.sessionHost().port()),
                 new AcceptedClients(place.withoutTls(), List.of()),
                 ListenerSettings.Limits.DEFAULT);
-        return RdpListener.open(settings, new AgentTicketPolicy(agent));
+        return RdpListener.open(settings, policy);
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.agent.process;
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.Entry;
 import io.usher.node.agent.session.HostConnection;
+import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.TicketPolicy;
@@ -10,6 +11,7 @@ import io.usher.node.ticket.Ticket;
 import io.usher.node.ticket.TicketCodec;
 import io.usher.node.ticket.TicketDecoding;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -17,11 +19,13 @@ import java.util.concurrent.CompletionStage;
  * The ticket policy of a host's RDP listener: the agent checks each ticket and is notified of the connection's
  * progress.
  */
-record AgentTicketPolicy(Agent agent) implements TicketPolicy {
+record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements TicketPolicy {
 
     @Override
     public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
-        return agent.admit(token).thenApply(entry -> admission(entry, token));
+        return shadows.flatMap(host -> host.admit(token))
+                .<CompletionStage<Admission>>map(CompletableFuture::completedFuture)
+                .orElseGet(() -> agent.admit(token).thenApply(entry -> admission(entry, token)));
     }
 
     private Admission admission(Entry entry, String token) {

@@ -2,7 +2,6 @@ package io.usher.node.agent.session;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,27 +35,13 @@ final class DesktopMessages {
     private final Duration failureTimeout;
 
     DesktopMessages() {
-        this("runuser", installedProgram(), FAILURE_TIMEOUT);
+        this("runuser", SessionScripts.installed("show-message"), FAILURE_TIMEOUT);
     }
 
     DesktopMessages(String runuser, Path program, Duration failureTimeout) {
         this.runuser = runuser;
         this.program = program;
         this.failureTimeout = failureTimeout;
-    }
-
-    /** The agent's jar is in the installation's folder {@code lib}. */
-    private static Path installedProgram() {
-        try {
-            return Path.of(DesktopMessages.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .resolveSibling("session/show-message");
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the class path consists of files", e);
-        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ final class BrowserRules implements Handler<RoutingContext> {
     private static final String DESKTOP_POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';"
             + " style-src 'self' 'unsafe-inline'; img-src 'self' data:" + CONFINED;
 
-    private static final String DESKTOP_PAGE = "/desktop.html";
+    private static final Set<String> DESKTOP_PAGES = Set.of("/desktop.html", "/shadow.html");
 
     /** One year. Subdomains may belong to others. */
     private static final String HTTPS_ONLY = "max-age=31536000";
@@ -60,7 +61,7 @@ final class BrowserRules implements Handler<RoutingContext> {
     public void handle(RoutingContext context) {
         HttpServerRequest request = context.request();
         RequestSource source = RequestSource.resolve(context, proxies);
-        boolean isDesktop = context.normalizedPath().equals(DESKTOP_PAGE);
+        boolean isDesktop = DESKTOP_PAGES.contains(context.normalizedPath());
         context.response()
                 .putHeader("content-security-policy", isDesktop ? DESKTOP_POLICY : POLICY)
                 .putHeader("x-content-type-options", "nosniff")

@@ -54,6 +54,8 @@ record DesktopRoute(
         private final Exchange exchange;
         private final Visitor visitor;
         private final ServerWebSocket socket;
+
+        /** Stays empty for a screen that a user shares with the help desk. */
         private Optional<Launch> opened = Optional.empty();
 
         Tab(DesktopRoute route, Exchange exchange, Visitor visitor, ServerWebSocket socket) {
@@ -66,6 +68,10 @@ record DesktopRoute(
 
         @Override
         public Future<Destination> open(String token) {
+            Optional<Destination> sharedScreen = ShadowRoutes.destination(visitor, token);
+            if (sharedScreen.isPresent()) {
+                return Future.succeededFuture(sharedScreen.get());
+            }
             return Future.succeededFuture(token)
                     .map(text -> Launch.open(visitor, text))
                     .compose(this::prepare)
@@ -136,10 +142,7 @@ record DesktopRoute(
                     .find(exchange)
                     .compose(still -> still.isEmpty()
                             ? Future.failedFuture(new RelayException("unauthenticated", "the sign-in has ended"))
-                            : LaunchState.of(opened.orElseThrow(), exchange, route.brokers()))
-                    .<Void>compose(state -> state == LaunchState.HOST_LOST
-                            ? Future.failedFuture(new RelayException(state.word(), "the host is lost"))
-                            : Future.succeededFuture())
+                            : check(still.get()))
                     .recover(cause -> {
                         if (cause instanceof RelayException) {
                             return Future.failedFuture(cause);
@@ -147,6 +150,18 @@ record DesktopRoute(
                         LOG.debug("could not check the sign-in and session of {}", visitor, cause);
                         return Future.succeededFuture();
                     });
+        }
+
+        private Future<Void> check(Visitor now) {
+            if (opened.isEmpty()) {
+                return ShadowRoutes.isHelper(now)
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(new RelayException("permission_denied", "the role was revoked"));
+            }
+            return LaunchState.of(opened.get(), exchange, route.brokers())
+                    .compose(state -> state == LaunchState.HOST_LOST
+                            ? Future.failedFuture(new RelayException(state.word(), "the host is lost"))
+                            : Future.succeededFuture());
         }
 
         @Override

@@ -53,6 +53,7 @@ final class LaunchRoutes {
         router.post("/api/end-session").handler(Replies.json(cookies.required(this::endSession)));
         router.post("/api/wait").handler(Replies.json(cookies.required(this::waitForChange)));
         router.post("/api/leave-queue").handler(Replies.json(cookies.required(this::leaveQueue)));
+        new ShadowRoutes(brokers, cookies).addTo(router);
     }
 
     private Future<JsonObject> launch(Exchange exchange, Visitor visitor) {

@@ -30,7 +30,8 @@ final class Seal {
         SECRETS,
         CREDENTIAL,
         LAUNCH,
-        QUEUE_ENTRY
+        QUEUE_ENTRY,
+        SHADOW
     }
 
     private final SecretKeySpec key;

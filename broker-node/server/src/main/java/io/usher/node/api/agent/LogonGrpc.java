@@ -193,7 +193,8 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                     .thenCompose(found -> {
                         LogonPermit permit = found.value();
                         Session session = permit.session(id);
-                        return prepare(session.host(), permit.question(session, request), call.deadline())
+                        return askAll(brokers.get(), session.host(), permit.question(session, request), call.deadline())
+                                .thenApply(answer -> prepared(session.host(), answer))
                                 .thenCompose(logon -> permit.isRecorded()
                                         ? recorded(call, id, logon)
                                         : CompletableFuture.completedFuture(logon));
@@ -212,10 +213,11 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
     /**
      * Asks all brokers at once, since one may still hold a stream that the agent has left. Asking twice is harmless.
      */
-    private CompletionStage<PrepareLogonResponse> prepare(HostId host, Question question, Deadline deadline) {
+    static CompletionStage<Answer> askAll(
+            List<BrokerAgents> brokers, HostId host, Question question, Deadline deadline) {
         CompletableFuture<Optional<Answer>> first = new CompletableFuture<>();
         CompletionStage<Optional<Answer>> any = CompletableFuture.completedFuture(Optional.empty());
-        for (BrokerAgents broker : brokers.get()) {
+        for (BrokerAgents broker : brokers) {
             CompletionStage<Optional<Answer>> asked = broker.ask(host, question).thenApply(answer -> {
                 if (answer.filter(reply -> reply.getOutcome() == Outcome.OUTCOME_DONE)
                         .isPresent()) {
@@ -225,7 +227,7 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
             });
             any = any.thenCombine(asked, (one, other) -> one.or(() -> other));
         }
-        return within(deadline, first.applyToEither(any, answer -> answer)).thenApply(answer -> prepared(host, answer));
+        return within(deadline, first.applyToEither(any, answer -> answer));
     }
 
     private static PrepareLogonResponse prepared(HostId host, Answer answer) {

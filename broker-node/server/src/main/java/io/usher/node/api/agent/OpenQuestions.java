@@ -36,6 +36,7 @@ final class OpenQuestions {
     private final Semaphore passwords = new Semaphore(MAX);
     private final Semaphore logons = new Semaphore(MAX);
     private final Semaphore applications = new Semaphore(MAX);
+    private final Semaphore shadows = new Semaphore(MAX);
 
     private volatile Register registration = Register.getDefaultInstance();
     private volatile boolean isEnded;
@@ -94,6 +95,12 @@ final class OpenQuestions {
             case CHECK_PASSWORD -> ask(question, registration.getChecksPasswords(), passwords);
             case CHECK_ACCOUNT -> ask(question, registration.getChecksAccounts(), passwords);
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
+            case SHADOW ->
+                registration.getSharesScreens()
+                        ? ask(question, true, shadows)
+                        : CompletableFuture.completedFuture(failure(
+                                Outcome.OUTCOME_IMPOSSIBLE,
+                                "its host needs xrdp, and an agent of this release with an RDP listener"));
             case PREPARE_LOGON, QUESTION_NOT_SET -> ask(question, registration.getPreparesLogons(), logons);
         };
     }

@@ -32,6 +32,7 @@ import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.ShadowServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
@@ -186,6 +187,7 @@ public final class AccessTable {
         rows(BindingServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateBinding", "DeleteBinding");
         rows(ActionServiceGrpc.SERVICE_NAME, READERS, "ListActions");
         rows(ActionServiceGrpc.SERVICE_NAME, OPERATORS, "RequestActions");
+        rows(ShadowServiceGrpc.SERVICE_NAME, OPERATORS, "StartShadow");
         rows(ScalingServiceGrpc.SERVICE_NAME, READERS, "ListScalingAdvice", "WatchScalingAdvice");
     }
 

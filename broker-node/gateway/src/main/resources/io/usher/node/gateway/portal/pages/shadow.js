@@ -1,0 +1,90 @@
+// The help desk's view of a user's session: asks the user, and shows the screen until either of them stops.
+import { Refusal, call } from "./api.js";
+import { setTitle } from "./branding.js";
+import { lift, offer, showProgress } from "./curtain.js";
+import { required } from "./elements.js";
+import { focusScreen, showDesktop } from "./screen.js";
+
+const NOT_SHARED = "The screen can’t be shared";
+/** @type {Record<string, [string, string]>} */
+const ENDINGS = {
+  declined: ["The user declined", "Nothing was shared."],
+  unanswered: ["The user didn’t answer", "The question stays on their screen for a minute. Nothing was shared."],
+  stopped: ["You stopped the sharing", "The user’s session keeps running."],
+  host_closed: ["The sharing has ended", "The user stopped it, resized their window or disconnected."],
+  unauthenticated: ["You are signed out", "Sign in at the portal, and open the session again from the console."],
+  permission_denied: [NOT_SHARED, "You need the role operator or admin. An administrator can grant it."],
+  session_not_found: [NOT_SHARED, "This session has ended."],
+  invalid_field: [NOT_SHARED, "This link names no session. Open the session from the console."],
+  host_unreachable: [NOT_SHARED, "The gateway could not connect to the host. The gateway’s log says why."],
+  unreachable: ["Connection lost", "The gateway doesn’t answer. Check your network."],
+  unavailable: [NOT_SHARED, "The brokers or the host’s agent didn’t answer in time."]
+};
+
+const parameters = new URLSearchParams(location.search);
+const session = `sessions/${parameters.get("session")}`;
+const control = parameters.get("mode") === "control";
+
+setTitle("Remote help");
+// Asking is a click of its own, so that a link from elsewhere cannot put a question on a user's screen.
+await offer(control ? "Control this session" : "Watch this session",
+  "The user has to agree, and sees a notice with your name until one of you stops.", "Ask the user");
+for (;;) {
+  const [headline, detail] = await help().then(ending, explain);
+  required("stop").hidden = true;
+  // The last picture is the user's, and no longer shared.
+  required("curtain").className = "";
+  required("name").textContent = "Remote help";
+  await offer(headline, detail, "Ask again");
+}
+
+/** Resolves with the reason why it is over. */
+async function help() {
+  const request = { session, control, attempt: randomUuid() };
+  showProgress("Asking the user…");
+  let answer = await call("shadow", request);
+  while (answer.outcome === "waiting") {
+    showProgress(`Waiting for ${answer.user} to agree…`, "The question is on their screen.");
+    answer = await call("shadow", request);
+  }
+  return answer.outcome === "accepted" ? show(answer) : answer.outcome;
+}
+
+/** @param {{launch: string, user: string}} answer */
+function show({ launch, user }) {
+  showProgress("Connecting…");
+  return showDesktop({
+    launch,
+    keyboard: 0,
+    // The host answers with the size that the user's desktop has.
+    size: { width: 1280, height: 800 },
+    interruption: new Promise((resolve) => {
+      required("stop").onclick = () => resolve("stopped");
+    }),
+    onConnected() {
+      required("name").textContent = control ? `Controlling ${user}’s session` : `Watching ${user}’s session`;
+      required("stop").hidden = false;
+      lift();
+      focusScreen();
+    }
+  });
+}
+
+/** @param {string} reason */
+function ending(reason) {
+  return ENDINGS[reason] ?? [NOT_SHARED, `The gateway’s log has details (${reason}).`];
+}
+
+/** @param {unknown} error */
+function explain(error) {
+  if (!(error instanceof Refusal)) {
+    throw error;
+  }
+  return ["cannot_shadow", "agent_unavailable"].includes(error.code) ? [NOT_SHARED, error.message] : ending(error.code);
+}
+
+// crypto.randomUUID is missing on a portal without TLS.
+function randomUuid() {
+  const digit = () => (crypto.getRandomValues(new Uint8Array(1))[0] % 16).toString(16);
+  return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, digit);
+}

@@ -1,0 +1,65 @@
+"""Relays one RDP connection to FreeRDP's shadow server, and refuses a client that could take control.
+
+The option -may-interact only sets where a client begins: the server grants control to any client that asks for it on
+the channel "encomsp" (MS-RDPEMC). A client names its channels in its first packet inside TLS, so TLS ends here.
+"""
+
+import select
+import socket
+import ssl
+from pathlib import Path
+
+CONTROL_CHANNEL = b"encomsp"
+TPKT_VERSION = 3
+TPKT_HEADER = 4
+# More than a TLS record holds, so that nothing stays in a buffer that select cannot see.
+CHUNK = 64 * 1024
+
+
+def serve(listener: socket.socket, server_socket: Path, certificate: Path) -> None:
+    """Returns when the connection has ended."""
+    with listener:
+        client = listener.accept()[0]
+    server = socket.socket(socket.AF_UNIX)
+    server.connect(str(server_socket))
+    server.sendall(_packet(client))
+    client.sendall(_packet(server))
+
+    as_server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    as_server.load_cert_chain(certificate, certificate.with_suffix(".key"))
+    # The server is a child of this process, at a socket in a private directory.
+    as_client = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    as_client.check_hostname = False
+    as_client.verify_mode = ssl.CERT_NONE
+    with as_server.wrap_socket(client, server_side=True) as client, as_client.wrap_socket(server) as server:
+        connect_initial = _packet(client)
+        if CONTROL_CHANNEL in connect_initial.lower():
+            raise ConnectionRefusedError("the client asks for the channel that grants control")
+        server.sendall(connect_initial)
+        _splice(client, server)
+
+
+def _splice(client: socket.socket, server: socket.socket) -> None:
+    while True:
+        for source in select.select([client, server], [], [])[0]:
+            data = source.recv(CHUNK)
+            if not data:
+                return
+            (server if source is client else client).sendall(data)
+
+
+def _packet(source: socket.socket) -> bytes:
+    header = _exactly(source, TPKT_HEADER)
+    if header[0] != TPKT_VERSION:
+        raise ConnectionRefusedError("expected a TPKT packet")
+    return header + _exactly(source, int.from_bytes(header[2:], "big") - TPKT_HEADER)
+
+
+def _exactly(source: socket.socket, count: int) -> bytes:
+    data = b""
+    while len(data) < count:
+        more = source.recv(count - len(data))
+        if not more:
+            raise ConnectionResetError("the connection ended within a packet")
+        data += more
+    return data
