@@ -4,7 +4,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { withBrowser } from "./browser.mjs";
 import { movingAddress } from "./moving-address.mjs";
+import { changePassword } from "./new-password-steps.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
+import { getHelp } from "./portal-help-steps.mjs";
 import { picture, signIn, site, step, until, usherAsync, visit } from "./portal-steps.mjs";
 import {
   expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
@@ -28,8 +30,11 @@ async function assertSameDesktop(page, shell) {
 
 async function work(page) {
   let shell;
-  await step("alice signs in with her account on the hosts, clicks, and types without a second logon", async () => {
-    await signIn(page, "alice", site.passwords.alice);
+  await step("alice is new: she signs in with her account on the host, and has to change its password", async () => {
+    await signIn(page, "alice", site.initialPassword);
+    await changePassword(page, site.passwords.alice, "You must choose a longer password");
+  });
+  await step("she clicks, and types without a second logon", async () => {
     await open(page);
     assert.equal(await run(page, "alice", "id -un"), "alice");
     shell = await run(page, "alice", "echo $(hostname) $$");
@@ -183,6 +188,7 @@ try {
     try {
       const shell = await work(page);
       await blockTransfers(page);
+      await getHelp(browser, portal, page);
       await comeBack(page, shell);
       await end(page, shell);
       await workInFirefox(portal);

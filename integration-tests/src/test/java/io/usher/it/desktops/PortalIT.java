@@ -47,6 +47,8 @@ class PortalIT {
     /** No host knows it, so that only a one-time password lets bob in. */
     private static final String PROVIDER_PASSWORD = "known to the provider alone";
 
+    private static final String INITIAL_PASSWORD = "from the welcome letter";
+
     @RegisterExtension
     private final SiteExtension test = new SiteExtension();
 
@@ -80,12 +82,19 @@ class PortalIT {
         return host;
     }
 
+    /** The account files are mount points, which cannot be replaced, so the host gets a copy of all of /etc first. */
+    private static void changeAccounts(DesktopHost host, String commands) {
+        host.machine().run("sh", "-c", "cp --archive /etc /tmp/etc && mount --bind /tmp/etc /etc && " + commands);
+    }
+
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
         Nginx.assumeInstalled();
         Stage stage = startSite(List.of(ALICE, BOB, CAROL));
         DesktopHost plain = addHostWithoutHelper(stage);
+        changeAccounts(stage.host(), "echo 'alice:" + INITIAL_PASSWORD + "' | chpasswd && chage --lastday 0 alice");
+        changeAccounts(plain, "userdel alice");
         TestProvider provider =
                 test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
         String signIn = waysToSignIn(provider);
@@ -97,6 +106,11 @@ class PortalIT {
                 test.folder(), "https://127.0.0.1:" + gateways.get(1).port(), "$host:$server_port"));
 
         Map<String, Object> facts = new TreeMap<>(facts(stage, gateways));
+        facts.put("initialPassword", INITIAL_PASSWORD);
+        facts.put("alice", ALICE);
+        facts.put(
+                "hosts",
+                List.of(Map.of("name", "h1", "enter", stage.host().machine().inside(List.of()))));
         facts.put("proxy", proxy.url());
         facts.put("homes", List.of(homes(stage.host()), homes(plain)));
 
@@ -110,6 +124,10 @@ class PortalIT {
                         "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket",
                         "KIND_DISCONNECT 127.0.0.1 resources/desktop hosts/h1 ",
                         "KIND_SESSION_END 127.0.0.1 resources/desktop hosts/h1 gone-from-host");
+        assertThat(accessRecordOf(ALICE, stage))
+                .filteredOn(event -> event.startsWith("KIND_SHADOW"))
+                .map(event -> event.substring(event.lastIndexOf(' ') + 1))
+                .containsExactly("view-declined", "view-accepted", "control-accepted");
         assertThat(provider.signOuts()).isEqualTo(1);
         assertThat(filesWith(ALICE.password(), test.folder(), stage.host().log("")))
                 .isEmpty();
