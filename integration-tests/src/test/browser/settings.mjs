@@ -17,6 +17,15 @@ async function confirm(page, verb) {
   await dialog(page).waitFor({ state: "hidden" });
 }
 
+async function fitsEverywhere(page, name) {
+  for (const [width, colorScheme] of [[360, "light"], [768, "dark"], [1280, "light"]]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.emulateMedia({ colorScheme });
+    assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), `${name} in ${width}`);
+    await page.screenshot({ path: `target/pictures/console-${name}-${width}.png` });
+  }
+}
+
 async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   const name = "pools/tuned";
   await site.call("PoolService/CreatePool", { poolId: "tuned", pool: { hostWeight: 200, lingerTimeout: "600s" } });
@@ -38,6 +47,49 @@ async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   await page.getByLabel("Seats per host").fill("5");
   await dialog(page).getByText("was changed since it was read").waitFor();
   await confirm(page, "Cancel");
+}
+
+async function aStoppedGatewayIsRemoved(page) {
+  const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
+  const gateway = {
+    name: "gateways/dmz", version: "1.0", portalAddress: "0.0.0.0:443", rdpAddresses: ["0.0.0.0:3389"],
+    certificates: [
+      { kind: "KIND_CLIENT", startTime: inDays(-1), expireTime: inDays(300) },
+      { kind: "KIND_ACME", startTime: inDays(-77), expireTime: inDays(12.5) }
+    ]
+  };
+  await site.call("GatewayService/RegisterGateway", { gateway });
+  await site.call("GatewayService/RegisterGateway", { gateway, stopping: true });
+  await visit(page, "Gateways");
+  await row(page, "dmz").getByText("stopped for").waitFor();
+  await row(page, "dmz").getByText("Portal (ACME): expires in 12 d").waitFor();
+  await fitsEverywhere(page, "gateway");
+  await button(page, "Remove gateway dmz").click();
+  await confirm(page, "Remove");
+  await page.getByText("No gateway has reported yet.").waitFor();
+}
+
+async function theBrandingIsPreviewedAndSaved(page) {
+  const buffer = await page.screenshot({ clip: { x: 40, y: 12, width: 96, height: 32 } });
+  const logo = `data:image/png;base64,${buffer.toString("base64")}`;
+  const upload = (contents) =>
+    page.getByLabel("PNG file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer: contents });
+  await visit(page, "Branding");
+  await button(page, "Edit branding").click();
+  await page.getByLabel("Name").fill("<b>Acme</b>");
+  await page.getByRole("textbox", { name: "Colour" }).fill("#8a2b5e");
+  await page.getByLabel("Sign-in notice").fill("For staff only.\nUse is recorded.");
+  await page.getByRole("combobox", { name: "Logo" }).selectOption("Upload a file");
+  await upload(Buffer.alloc(65 << 10));
+  await dialog(page).getByText("The logo is too large (65 KiB)").waitFor();
+  await upload(buffer);
+  await dialog(page).locator(`img[src="${logo}"]`).waitFor();
+  await dialog(page).getByRole("group", { name: "Preview" }).getByText("<b>Acme</b>").waitFor();
+  await confirm(page, "Save");
+  const { branding } = await site.call("SiteService/GetBranding");
+  assert.deepEqual([branding.title, branding.color, branding.logo], ["<b>Acme</b>", "#8a2b5e", logo]);
+  await page.getByRole("main").getByRole("img", { name: "Colour #8a2b5e" }).waitFor();
+  await fitsEverywhere(page, "branded");
 }
 
 async function onlyAWholeBackupIsSaved(page) {
@@ -64,7 +116,10 @@ async function onlyAWholeBackupIsSaved(page) {
 await withBrowser(async (browser) => {
   const page = await newPage(browser);
   await page.goto(address);
-  for (const story of [aPoolIsEditedWithoutOverwritingAColleague, onlyAWholeBackupIsSaved]) {
+  for (const story of [
+    aPoolIsEditedWithoutOverwritingAColleague, aStoppedGatewayIsRemoved, theBrandingIsPreviewedAndSaved,
+    onlyAWholeBackupIsSaved
+  ]) {
     await story(page).catch(async (failure) => {
       console.log(await page.locator("body").innerText());
       throw failure;

@@ -5,10 +5,12 @@ import { webcrypto } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cancelWait, disconnect, end, logOff, logOffHost, message, reset, restart } from "./assist.js";
 import { undo } from "./audit.js";
+import { editBranding } from "./branding.js";
 import { promote } from "./brokers.js";
 import { CALLS, ROLES } from "./contract.js";
 import { drain, newPool, open, removeHost } from "./drain.js";
 import { defaults } from "./fields.js";
+import { removeGateway } from "./gateways.js";
 import { addMachine, revoke } from "./join.js";
 import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
@@ -37,6 +39,8 @@ const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "
 const lab = { ...listedPools.find(({ name }) => name === "pools/lab"), lingerTimeout: null, disconnectedTimeout: null };
 const inherited = { maxSessionsPerHost: 250, disconnectedTimeout: 0, lingerTimeout: 0 };
 const timedLab = { ...lab, etag: "", maxSessionsPerHost: 7, disconnectedTimeout: 28800, lingerTimeout: 0 };
+
+const unbranded = { title: "", logo: "", color: "", signInNotice: "", helpDesk: "", etag: "" };
 
 // One white pixel.
 const png = Buffer.from(
@@ -85,7 +89,14 @@ const FORMS = [
   [dropSchedule({ name: "schedules/night" })],
   [setRule(site), { id: "full" }],
   [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", minutes: "0", pool: "pools/lab" }],
+  [setRule(site, rule), { measure: "MEASURE_DOWN_GATEWAYS", above: "0", pool: "pools/lab" }],
+  [setRule(site, rule), { measure: "MEASURE_EXPIRING_GATEWAYS", above: "0" }],
   [dropRule(rule)],
+  [removeGateway({ name: "gateways/old" })],
+  [editBranding(unbranded), {
+    title: "@Acme & Söhne", logo: "file", file, color: "#0b5394", signInNotice: `${AWKWARD}\nSecond line`, helpDesk: "-1"
+  }],
+  [editBranding({ ...unbranded, logo: "data:", color: "#0b5394" }), { logo: "", color: "" }],
   [editPool(lab, inherited), {
     description: AWKWARD, method: "BALANCING_METHOD_WEIGHTED", maxSessionsPerHost: "7", minOpenHosts: "1",
     disconnectedTimeout: "8 h", lingerTimeout: "never", oneSessionPerUser: false, userSessionLimit: "3",

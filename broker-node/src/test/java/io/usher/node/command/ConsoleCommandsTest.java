@@ -15,6 +15,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
 import io.usher.node.web.ConsoleFiles;
+import io.usher.proto.v1.Gateway;
+import io.usher.proto.v1.GatewayServiceGrpc;
+import io.usher.proto.v1.RegisterGatewayRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +69,24 @@ class ConsoleCommandsTest {
                 "resource create locked --pool=office --folder=writing --display-name=Locked --default-rule=deny"
                         .concat(" --icon=code --rule=some:allow;group=staff")
                         .split(" "));
+        registerStoppedGateway(broker);
         return broker;
+    }
+
+    private static void registerStoppedGateway(SampleBroker broker) {
+        ManagedChannel channel = Grpc.newChannelBuilder(broker.address(), InsecureChannelCredentials.create())
+                .build();
+        try {
+            for (boolean stopping : List.of(false, true)) {
+                var unused = GatewayServiceGrpc.newBlockingStub(channel)
+                        .registerGateway(RegisterGatewayRequest.newBuilder()
+                                .setGateway(Gateway.newBuilder().setName("gateways/old"))
+                                .setStopping(stopping)
+                                .build());
+            }
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private JsonNode changes(SampleBroker broker) throws Exception {

@@ -1,5 +1,7 @@
 package io.usher.node.http;
 
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.security.RoleTable;
@@ -17,7 +19,11 @@ import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.replication.LocalReplicatedBroker;
 import io.usher.node.web.StaticFiles;
+import io.usher.proto.v1.BackupServiceGrpc;
+import io.usher.proto.v1.SaveBackupRequest;
+import io.usher.proto.v1.SaveBackupResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -33,6 +39,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +53,10 @@ final class HttpSite implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     /** Behind the first site. */
     final LocalReplicatedBroker broker = broker();
+
+    /** Answers a request for a backup. */
+    final AtomicReference<Consumer<ServerCallStreamObserver<SaveBackupResponse>>> backups =
+            new AtomicReference<>(ServerCallStreamObserver::onCompleted);
 
     HttpSite(Duration timeout, String... sites) throws IOException {
         StaticFiles pages = new StaticFiles("/io/usher/node/http/pages");
@@ -62,7 +74,14 @@ final class HttpSite implements AutoCloseable {
                     new Health(),
                     new Authorization(() -> RoleTable.EMPTY, List.of()),
                     Optional.empty(),
-                    List.of(new PoolGrpc(calls)))));
+                    List.of(new PoolGrpc(calls), new Backups()))));
+        }
+    }
+
+    private final class Backups extends BackupServiceGrpc.BackupServiceImplBase {
+        @Override
+        public void saveBackup(SaveBackupRequest request, StreamObserver<SaveBackupResponse> client) {
+            Objects.requireNonNull(backups.get()).accept((ServerCallStreamObserver<SaveBackupResponse>) client);
         }
     }
 
@@ -87,6 +106,15 @@ final class HttpSite implements AutoCloseable {
             request.headers(headers);
         }
         return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    /** Posts an empty request, and returns the answer as it arrives. */
+    InputStream stream(String method) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + "/" + method))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{}"))
+                .build();
+        return client.send(request, BodyHandlers.ofInputStream()).body();
     }
 
     /** Sends a request as it is written, line by line, and returns everything until the server closes. */

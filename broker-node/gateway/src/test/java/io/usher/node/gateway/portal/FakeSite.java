@@ -105,7 +105,7 @@ final class FakeSite implements AutoCloseable {
         serve(
                 SiteServiceGrpc.getGetBrandingMethod(),
                 request -> GetBrandingResponse.newBuilder()
-                        .setBranding(branding.get().get())
+                        .setBranding(Objects.requireNonNull(branding.get()).get())
                         .build());
         serveBackups();
         NettyServerBuilder builder =
@@ -220,8 +220,9 @@ final class FakeSite implements AutoCloseable {
         services.computeIfAbsent(BackupServiceGrpc.SERVICE_NAME, ServerServiceDefinition::builder)
                 .addMethod(
                         BackupServiceGrpc.getSaveBackupMethod(),
-                        ServerCalls.asyncServerStreamingCall((request, observer) ->
-                                backups.get().accept((ServerCallStreamObserver<SaveBackupResponse>) observer)));
+                        ServerCalls.asyncServerStreamingCall(
+                                (request, observer) -> Objects.requireNonNull(backups.get())
+                                        .accept((ServerCallStreamObserver<SaveBackupResponse>) observer)));
     }
 
     private <Q, R> void serve(MethodDescriptor<Q, R> method, Function<Q, R> answer) {

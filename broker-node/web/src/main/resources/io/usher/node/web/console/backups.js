@@ -36,7 +36,7 @@ export function show(data, site, choice, redraw) {
       element("p", null, "The file has pools, hosts, resources, sessions, roles, settings and the audit log, with the "
         + "names and addresses of users. It is not encrypted."),
       element("p", null, state("warning", "It has no keys: not the site's CA, nor the key for authenticator apps. "
-        + "It cannot bring back a site whose brokers are all lost.")),
+        + "By itself, it cannot bring back a site whose brokers are all lost.")),
       may("BackupService/SaveBackup") && element("p", null, element("button",
         { type: "button", class: "primary", "aria-disabled": `${download.isRunning}`, onclick }, "Download backup")),
       element("div", { role: "status" }, download.report),
@@ -101,7 +101,7 @@ async function save(redraw) {
  * @param {(bytes: number) => void} progress
  * @returns {Promise<{ file: Blob, backup: Backup }>}
  */
-export async function receive(progress) {
+async function receive(progress) {
   // As blobs, which the browser can move to disk.
   const parts = [];
   let bytes = 0;

@@ -17,6 +17,7 @@ export const CALLS = {
   "DecisionService/ListDecisions": ["pageSize", "pageToken", "consistency", "onlyNotices", "user", "resource"],
   "EnrollmentService/ListJoinTokens": ["pageSize", "pageToken", "consistency"],
   "FolderService/ListFolders": ["pageSize", "pageToken", "consistency"],
+  "GatewayService/ListGateways": ["consistency"],
   "HostService/GetHost": ["name", "consistency"],
   "HostService/ListHosts": [
     "pageSize", "pageToken", "consistency", "pool", "state", "idContains", "closedOnly", "order", "lowestFirst",
@@ -45,12 +46,15 @@ export const CALLS = {
     "pageSize", "pageToken", "consistency", "user", "host", "pool", "resource", "state", "client", "userContains",
   ],
   "SignInService/ListSignIns": ["pageSize", "pageToken", "consistency", "user", "userContains"],
+  "SiteService/GetBranding": ["consistency"],
   "SiteService/GetSite": ["consistency"],
   "WhatIfService/Forecast": ["suppositions", "usersReturn", "logon", "logonCount", "consistency"],
 };
 
 // Who may make the calls that not every reader may. Brokers decide; the page hides what they would refuse.
 export const ROLES = {
+  "SiteService/UpdateBranding": ["ROLE_ADMIN"],
+  "GatewayService/RemoveGateway": ["ROLE_ADMIN"],
   "BrokerService/PromoteBroker": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "BackupService/SaveBackup": ["ROLE_ADMIN"],
   "RoleService/GrantRole": ["ROLE_ADMIN"],
@@ -111,6 +115,10 @@ export const MESSAGES = {
   "Backup": {
     "siteId": "text", "revision": "number", "time": "time", "pools": "number", "hosts": "number", "resources": "number",
     "sessions": "number", "bytes": "number", "digest": "text",
+  },
+  "Branding": {
+    "name": "text", "title": "text", "logo": "text", "color": "text", "signInNotice": "text", "helpDesk": "text",
+    "etag": "text",
   },
   "Broker": {
     "name": "text", "apiAddress": "text", "ticketKey": "text", "version": "text", "lead": "Lead", "removeTime": "time",
@@ -182,7 +190,13 @@ export const MESSAGES = {
     "logonControl": "text",
   },
   "ForecastResponse.RefusalCount": {"reason": "text", "logons": "number"},
+  "Gateway": {
+    "name": "text", "state": "text", "stateTime": "time", "version": "text", "portalAddress": "text",
+    "rdpAddresses": "text[]", "certificates": "GatewayCertificate[]",
+  },
+  "GatewayCertificate": {"kind": "text", "startTime": "time", "expireTime": "time", "expiring": "flag"},
   "GetApplicationIconResponse": {"header": "ResponseHeader", "icon": "text"},
+  "GetBrandingResponse": {"header": "ResponseHeader", "branding": "Branding"},
   "GetCallerResponse": {"header": "ResponseHeader", "caller": "CallerIdentity"},
   "GetClusterStatusResponse": {
     "header": "ResponseHeader", "siteId": "text", "brokers": "BrokerStatus[]", "hasQuorum": "flag",
@@ -227,6 +241,7 @@ export const MESSAGES = {
   },
   "ListDecisionsResponse": {"header": "ResponseHeader", "decisions": "Decision[]", "nextPageToken": "text"},
   "ListFoldersResponse": {"header": "ResponseHeader", "folders": "Folder[]", "nextPageToken": "text"},
+  "ListGatewaysResponse": {"header": "ResponseHeader", "gateways": "Gateway[]"},
   "ListHostsResponse": {"header": "ResponseHeader", "hosts": "Host[]", "nextPageToken": "text", "totalSize": "number"},
   "ListInstalledApplicationsResponse": {
     "header": "ResponseHeader", "applications": "InstalledApplication[]", "answeredHostCount": "number",
@@ -278,6 +293,7 @@ export const MESSAGES = {
     "clientName": "text", "clientAddress": "text", "turn": "number",
   },
   "RaisedLog": {"level": "text", "category": "text", "lasting": "span", "expireTime": "time"},
+  "RemoveGatewayResponse": {"header": "ResponseHeader"},
   "RequestActionsResponse": {
     "header": "ResponseHeader", "batch": "text", "requestedCount": "number", "skippedCount": "number",
     "leftCount": "number",
@@ -327,6 +343,7 @@ export const MESSAGES = {
     "domainAliases": "DomainAlias[]",
   },
   "UnlockSignInResponse": {"header": "ResponseHeader"},
+  "UpdateBrandingResponse": {"header": "ResponseHeader", "branding": "Branding"},
   "UpdatePoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
   "UpdateResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
   "UsageHour": {"startTime": "time", "peakSessions": "number", "seats": "number"},

@@ -2,9 +2,11 @@
 import { link } from "./address.js";
 import * as audit from "./audit.js";
 import * as backups from "./backups.js";
+import * as branding from "./branding.js";
 import * as brokers from "./brokers.js";
 import { may } from "./caller.js";
 import { element } from "./dom.js";
+import * as gateways from "./gateways.js";
 import * as hosts from "./hosts.js";
 import * as notifications from "./notifications.js";
 import * as overview from "./overview.js";
@@ -34,7 +36,9 @@ const GROUPS = {
   },
   Site: {
     brokers: { label: "Brokers", page: brokers },
+    gateways: { label: "Gateways", page: gateways },
     roles: { label: "Roles", page: roles },
+    branding: { label: "Branding", page: branding },
     backups: { label: "Backups", page: backups, needs: "BackupService/SaveBackup" }
   }
 };
