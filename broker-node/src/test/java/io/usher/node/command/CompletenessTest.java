@@ -189,6 +189,7 @@ class CompletenessTest {
             "RenewCertificate",
             "FollowRotation",
             "ListAgentlessHosts",
+            "RegisterGateway",
             "GetSignIn",
             "DeleteSignIn",
             "RedeemSignInLink",

@@ -123,8 +123,13 @@ final class BrokerServices {
     /** Starts the services. Whatever they open is closed with the other parts of the broker. */
     void serve() throws IOException {
         Calls calls = new Calls(parts.replication(), headers(), settings.api());
-        WatchStreams watches = new WatchStreams(calls, parts.feed(), threads.wakeups());
-        Tickets tickets = new Tickets(parts.key(), threads.signing());
+        serve(
+                calls,
+                new Tickets(parts.key(), threads.signing()),
+                new WatchStreams(calls, parts.feed(), threads.wakeups()));
+    }
+
+    private void serve(Calls calls, Tickets tickets, WatchStreams watches) throws IOException {
         AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
         AgentGrpc agents = agents(calls, notices);
         PeerStatuses others = others();

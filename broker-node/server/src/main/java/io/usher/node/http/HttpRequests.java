@@ -34,7 +34,7 @@ final class HttpRequests implements Handler<HttpServerRequest> {
     private static final int MAX_BODY_BYTES = 128 << 10;
 
     /** The console downloads it. Other streams need gRPC. */
-    private static final String BACKUP = BackupServiceGrpc.getSaveBackupMethod().getFullMethodName();
+    private static final String BACKUP = BackupServiceGrpc.SERVICE_NAME + "/SaveBackup";
 
     private static final Pattern FORM =
             Pattern.compile("multipart/|application/x-www-form-urlencoded", Pattern.CASE_INSENSITIVE);

@@ -56,7 +56,8 @@ class BrandingTest {
                 .setHelpDesk("555 0100");
 
         assertThat(Errors.of(() -> update(wrong)).fields())
-                .containsExactlyInAnyOrder("branding.title", "branding.logo", "branding.color", "branding.sign_in_notice");
+                .containsExactlyInAnyOrder(
+                        "branding.title", "branding.logo", "branding.color", "branding.sign_in_notice");
         assertThat(branding().getHelpDesk()).isEmpty();
     }
 
@@ -72,7 +73,10 @@ class BrandingTest {
         update(Branding.newBuilder().setLogo(logo(MAX_LOGO_BYTES)));
 
         Site changed = SiteServiceGrpc.newBlockingStub(api.channel)
-                .updateSite(UpdateSiteRequest.newBuilder().setSite(Site.newBuilder().setDisplayName("Bremen")).build()).getSite();
+                .updateSite(UpdateSiteRequest.newBuilder()
+                        .setSite(Site.newBuilder().setDisplayName("Bremen"))
+                        .build())
+                .getSite();
 
         assertThat(changed.getDisplayName()).isEqualTo("Bremen");
         assertThat(latestChange().getRevertible()).isTrue();
@@ -86,16 +90,21 @@ class BrandingTest {
 
     private Branding update(Branding.Builder branding) {
         return SiteServiceGrpc.newBlockingStub(api.channel)
-                .updateBranding(UpdateBrandingRequest.newBuilder().setBranding(branding).build()).getBranding();
+                .updateBranding(
+                        UpdateBrandingRequest.newBuilder().setBranding(branding).build())
+                .getBranding();
     }
 
     private Branding branding() {
-        return SiteServiceGrpc.newBlockingStub(api.channel).getBranding(GetBrandingRequest.getDefaultInstance()).getBranding();
+        return SiteServiceGrpc.newBlockingStub(api.channel)
+                .getBranding(GetBrandingRequest.getDefaultInstance())
+                .getBranding();
     }
 
     private AuditEntry latestChange() {
         List<AuditEntry> entries = AuditServiceGrpc.newBlockingStub(api.channel)
-                .listAuditEntries(ListAuditEntriesRequest.getDefaultInstance()).getEntriesList();
+                .listAuditEntries(ListAuditEntriesRequest.getDefaultInstance())
+                .getEntriesList();
         return entries.get(entries.size() - 1);
     }
 }

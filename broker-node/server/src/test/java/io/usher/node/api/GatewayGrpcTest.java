@@ -55,7 +55,8 @@ class GatewayGrpcTest {
     void refusesAMalformedReport() {
         actAs(List.of("cn:gw2"));
 
-        assertThat(Errors.of(() -> register(Gateway.newBuilder().setName("east").setVersion("1\n2"))).fields())
+        assertThat(Errors.of(() -> register(Gateway.newBuilder().setName("east").setVersion("1\n2")))
+                        .fields())
                 .containsExactlyInAnyOrder("gateway.name", "gateway");
         assertThat(names()).isEmpty();
     }
@@ -67,12 +68,19 @@ class GatewayGrpcTest {
 
     private void register(Gateway.Builder gateway) {
         assertThat(GatewayServiceGrpc.newBlockingStub(api.channel)
-                .registerGateway(RegisterGatewayRequest.newBuilder().setGateway(gateway).build()).hasHeader()).isTrue();
+                        .registerGateway(RegisterGatewayRequest.newBuilder()
+                                .setGateway(gateway)
+                                .build())
+                        .hasHeader())
+                .isTrue();
     }
 
     private List<String> names() {
         return GatewayServiceGrpc.newBlockingStub(api.channel)
                 .listGateways(ListGatewaysRequest.getDefaultInstance())
-                .getGatewaysList().stream().map(Gateway::getName).toList();
+                .getGatewaysList()
+                .stream()
+                .map(Gateway::getName)
+                .toList();
     }
 }

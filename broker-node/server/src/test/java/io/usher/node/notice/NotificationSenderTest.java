@@ -102,7 +102,8 @@ class NotificationSenderTest {
         broker.apply(new RegisterGateway(new GatewayId("gw1"), profile, false));
         broker.apply(new RegisterGateway(new GatewayId("gw2"), profile, true));
         broker.apply(new SetNotificationRule(
-                ALSO, new NotificationCondition(NotificationMeasure.DOWN_GATEWAYS, Optional.empty(), 0, Duration.ZERO)));
+                ALSO,
+                new NotificationCondition(NotificationMeasure.DOWN_GATEWAYS, Optional.empty(), 0, Duration.ZERO)));
         broker.apply(new ReviewNotificationRule(ALSO));
 
         run(sender(), NotificationSender.SETTLING);

@@ -25,6 +25,7 @@ final class ErrorTable {
         requests();
         access();
         SiteErrors.rows().forEach(ErrorTable::put);
+        GatewayErrors.rows().forEach(ErrorTable::put);
         brokers();
         siteAndPools();
         resources();

@@ -15,43 +15,41 @@ final class LogonErrors {
     static Map<String, Row> rows() {
         return Map.of(
                 "BROWSER_REQUIRED",
-                new Row(
+                row(
                         Code.FAILED_PRECONDITION,
-                        "resource {resource} blocks clipboard or file transfers; open it in a browser, at the portal",
-                        Optional.empty()),
+                        "resource {resource} blocks clipboard or file transfers; open it in a browser, at the portal"),
                 "AGENT_UNAVAILABLE",
                 new Row(
                         Code.UNAVAILABLE,
                         "{asked} cannot answer at present: {detail}; try again",
                         Optional.of(Duration.ofMillis(250))),
                 "NO_HOST_CHECKS_PASSWORDS",
-                new Row(
+                row(
                         Code.FAILED_PRECONDITION,
                         "no host of this site checks passwords; that needs a host that is up, with a current agent that"
-                                + " runs as root, has logon.check-passwords on, and finds its logon.pam-service",
-                        Optional.empty()),
+                                + " runs as root, has logon.check-passwords on, and finds its logon.pam-service"),
                 "HOST_PREPARES_NO_LOGONS",
-                new Row(
+                row(
                         Code.FAILED_PRECONDITION,
-                        "host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client",
-                        Optional.empty()),
+                        "host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client"),
                 "ACCOUNT_LOCKED",
-                new Row(
+                row(
                         Code.FAILED_PRECONDITION,
-                        "the account on host {host} is locked or has expired; ask an administrator to unlock it",
-                        Optional.empty()),
+                        "the account on host {host} is locked or has expired; ask an administrator to unlock it"),
                 "CANNOT_SHADOW",
-                new Row(Code.FAILED_PRECONDITION, "session {session} cannot be shown: {detail}", Optional.empty()),
+                row(Code.FAILED_PRECONDITION, "session {session} cannot be shown: {detail}"),
                 "SIGN_IN_REQUIRED",
-                new Row(
+                row(
                         Code.PERMISSION_DENIED,
-                        "a logon needs a sign-in of the session's user: {detail}; open the session at a portal",
-                        Optional.empty()),
+                        "a logon needs a sign-in of the session's user: {detail}; open the session at a portal"),
                 "PASSWORD_CHECK_TOO_SLOW",
-                new Row(
+                row(
                         Code.DEADLINE_EXCEEDED,
                         "a host has not checked the password in time, and the attempt may have counted; try again"
-                                + " later, and check the directory service of the hosts",
-                        Optional.empty()));
+                                + " later, and check the directory service of the hosts"));
+    }
+
+    private static Row row(Code code, String message) {
+        return new Row(code, message, Optional.empty());
     }
 }

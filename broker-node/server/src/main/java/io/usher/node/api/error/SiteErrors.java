@@ -18,12 +18,6 @@ final class SiteErrors {
                         Code.NOT_FOUND,
                         "site {site} is not served here; expected one of: {served}; name one of these in the header"
                                 + " usher-site, or ask brokers of site {site}"),
-                "GATEWAY_NOT_FOUND",
-                row(Code.NOT_FOUND, "gateway {gateway} is not registered; list the gateways"),
-                "GATEWAY_IS_UP",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "gateway {gateway} is up, and would register again; first run 'usher gateway leave' on it"),
                 "CLOCKS_DIFFER",
                 row(
                         Code.FAILED_PRECONDITION,
