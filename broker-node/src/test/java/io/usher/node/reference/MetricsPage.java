@@ -51,6 +51,9 @@ final class MetricsPage {
             | `peer` | The id of another broker. |
             | `listen`, `resource` | A port of the gateway, and the resource that it publishes. |
             | `reason` | Why an [RDP connection](errors.md#rdp-connections) was refused. |
+            | `reason` of tunnels | Why a [tunnel](../gateway.md#if-a-tunnel-fails) failed. |
+            | `transport` | `websocket` or `two_connections`. |
+            | `direction` | `to_host` or `to_client`. |
             | `verdict` | `accepted` or `wrong`. |
             """;
 
@@ -83,6 +86,7 @@ final class MetricsPage {
         GatewayMetrics ports = new GatewayMetrics(List.of(new GatewayMetrics.Port("0.0.0.0:3389", "desk", counters)));
         List<List<String>> rows = new ArrayList<>(scraped(ports.collect()));
         rows.addAll(declared(create("io.usher.node.gateway.portal.PortalMetrics", new PrometheusRegistry())));
+        rows.addAll(declared(create("io.usher.node.gateway.portal.tunnel.TunnelMetrics", new PrometheusRegistry())));
         rows.addAll(declared(new CertificateMetrics(new PortalFiles(Path.of("missing")))));
         return rows;
     }

@@ -9,17 +9,17 @@ import java.util.Map;
  * without this limit one machine could lock out all others. The addresses of one IPv6 network of 64 bits count as one.
  * Safe for use by several threads.
  */
-final class WaitingClients {
+public final class WaitingClients {
     private final int max;
     private final Map<String, Integer> waiting = new HashMap<>();
 
     /** @param max connections of one address at a time */
-    WaitingClients(int max) {
+    public WaitingClients(int max) {
         this.max = max;
     }
 
     /** Counts a connection, unless too many of its address wait. If it returns true, {@link #left} has to follow. */
-    synchronized boolean enter(InetAddress client) {
+    public synchronized boolean enter(InetAddress client) {
         String network = ClientAddresses.network(client);
         if (waiting.getOrDefault(network, 0) >= max) {
             return false;
@@ -29,7 +29,7 @@ final class WaitingClients {
     }
 
     /** Records that a connection no longer waits. */
-    synchronized void left(InetAddress client) {
+    public synchronized void left(InetAddress client) {
         waiting.computeIfPresent(ClientAddresses.network(client), (same, count) -> count == 1 ? null : count - 1);
     }
 }

@@ -206,7 +206,8 @@ public final class WebServer implements AutoCloseable {
         return channel(request.connection()).eventLoop();
     }
 
-    private static Channel channel(HttpConnection connection) {
+    /** Returns the Netty channel below a connection. */
+    public static Channel channel(HttpConnection connection) {
         return ((ConnectionBase) connection).channel();
     }
 

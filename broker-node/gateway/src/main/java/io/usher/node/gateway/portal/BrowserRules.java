@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -103,6 +104,13 @@ final class BrowserRules implements Handler<RoutingContext> {
             throw new PortalException(
                     403, "permission_denied", "expected the portal's own address in the header Origin");
         }
+    }
+
+    /** Returns the client's address of a request to which the other rules do not apply. */
+    InetAddress requireClientAddress(RoutingContext context) {
+        RequestSource source = RequestSource.resolve(context, proxies);
+        requireClientAddress(context.request(), source);
+        return source.client();
     }
 
     /** With the proxy's address, every browser would pass the rules for the inner network. */

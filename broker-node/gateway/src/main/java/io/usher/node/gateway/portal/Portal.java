@@ -5,6 +5,10 @@ import io.usher.client.SiteClient;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.rdp.HostConnector;
+import io.usher.node.gateway.portal.rdp.RelayException;
+import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
+import io.usher.node.gateway.portal.tunnel.TunnelLimits;
+import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.tls.PortalKeys;
 import io.usher.node.tls.ReloadedTls;
@@ -131,6 +135,9 @@ public final class Portal implements AutoCloseable {
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
         Router router = Router.router(vertx);
+        TunnelAdmission tokens =
+                (token, client) -> Future.failedFuture(new RelayException("unauthenticated", "unknown token"));
+        new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
         router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES));
         new SignInRoutes(

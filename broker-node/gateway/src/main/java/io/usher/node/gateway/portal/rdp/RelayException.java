@@ -22,7 +22,8 @@ public final class RelayException extends RuntimeException {
         return new RelayException("protocol", "expected " + expected + " from the browser, found other bytes");
     }
 
-    String reason() {
+    /** Returns the error code. */
+    public String reason() {
         return reason;
     }
 }

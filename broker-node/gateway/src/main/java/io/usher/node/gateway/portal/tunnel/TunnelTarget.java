@@ -3,7 +3,6 @@ package io.usher.node.gateway.portal.tunnel;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.Transfer;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,9 +11,9 @@ import java.util.Set;
  * @param session for the log
  * @param addresses of the agent's RDP listener, in order of preference; at least one
  * @param blocked what the client is told not to redirect
- * @param ticket replaces the routing token in the client's first RDP packet; empty to pass that packet on as it is
+ * @param ticket replaces the routing token in the client's first RDP packet
  */
-public record TunnelTarget(String session, List<Address> addresses, Set<Transfer> blocked, Optional<String> ticket) {
+public record TunnelTarget(String session, List<Address> addresses, Set<Transfer> blocked, String ticket) {
     public TunnelTarget {
         addresses = List.copyOf(addresses);
         blocked = Set.copyOf(blocked);
