@@ -151,7 +151,22 @@ public final class DesktopLab implements AutoCloseable {
         return connect(user, gateway, List.of(), place);
     }
 
+    /** Opens an .rdp file in a window at the left of the client machine's screen. */
+    DesktopClient open(LabUser user, Path file) {
+        return startClient(user, List.of(file.toString()), 0);
+    }
+
+    LabMachine clientMachine() {
+        return client;
+    }
+
     private DesktopClient connect(LabUser user, String endpoint, List<String> more, int place) {
+        List<String> target = new ArrayList<>(List.of("/v:" + endpoint, "/u:" + user.name()));
+        target.addAll(more);
+        return startClient(user, target, place);
+    }
+
+    private DesktopClient startClient(LabUser user, List<String> target, int place) {
         Path log = directory.resolve("client").resolve("client-" + user.name() + ".out");
         List<String> command = new ArrayList<>(List.of(
                 "env",
@@ -161,14 +176,13 @@ public final class DesktopLab implements AutoCloseable {
                 "-c",
                 // Debian's package of FreeRDP 3 has another program name.
                 "exec \"$(command -v xfreerdp || command -v xfreerdp3)\" \"$@\"",
-                "xfreerdp",
-                "/v:" + endpoint,
-                "/u:" + user.name(),
+                "xfreerdp"));
+        command.addAll(target);
+        command.addAll(List.of(
                 "/p:" + user.password(),
                 "/cert:ignore",
                 "/size:" + WINDOW_WIDTH + "x" + WINDOW_HEIGHT,
                 "/window-position:" + place * WINDOW_WIDTH + "x0"));
-        command.addAll(more);
         OsProcess process = client.startProgram("xfreerdp of " + user.name(), command, log);
         DesktopClient opened = new DesktopClient(process);
         clients.add(opened);

@@ -68,7 +68,7 @@ public final class FleetHost implements SessionSource {
 
     /** A user connects, but the session host does not answer. */
     public void turnAway(Assignment assignment) {
-        agent.turnAway(assignment.getTicket());
+        agent.clients().turnAway(assignment.getTicket());
     }
 
     private synchronized void letIn(String user, Assignment assignment) {

@@ -79,12 +79,38 @@ class AgentlessDesktopsIT {
         assertThat(visit(lab, site, bob, gateway, SHADOW_COLOUR).getName()).isEqualTo(ofBob.getName());
         assertThat(xrdp.desktopOf(bob)).isEmpty();
 
+        openFiles(lab, usher, xrdp);
+
         // A name is no second factor.
         usher.run("security", "update", "--second-factor=required");
         lab.connect(alice, gateway, 0).awaitEnd(LIMIT);
         assertThat(gatewayMachine.log("gateway.out")).content().contains("reason=second_factor_required user='alice'");
         usher.run("security", "update", "--second-factor-exempt=10.99.0.0/24");
         visit(lab, site, alice, gateway, XRDP_COLOUR);
+    }
+
+    /** A file serves its first client until that has logged on or the session is assigned again. */
+    private void openFiles(DesktopLab lab, CommandLine usher, DesktopHost other) {
+        Path replaced = other.log("replaced.rdp");
+        Path file = other.log("bob.rdp");
+        usher.run("assign", "--user=bob", "desktop", "--rdp=" + replaced);
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), replaced)).isTrue();
+        usher.run("assign", "--user=bob", "desktop", "--rdp=" + file);
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), replaced))
+                .as("after a later assignment")
+                .isFalse();
+
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file)).isTrue();
+        assertThat(FileClient.isAdmitted(other.machine(), file))
+                .as("another client")
+                .isFalse();
+        Waiting.until("the earlier window is gone", LIMIT, () -> !shows(lab, SHADOW_COLOUR));
+        DesktopClient window = lab.open(bob, file);
+        Waiting.until("bob sees the desktop", LIMIT, () -> shows(lab, SHADOW_COLOUR));
+        window.close();
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file))
+                .as("after the logon")
+                .isFalse();
     }
 
     /** Connects, sees the background of the host, and closes the window. */

@@ -125,21 +125,33 @@ class HostFeaturesIT {
     }
 
     @Test
-    void opensAnRdpFileThroughARoute() {
+    void opensAnRdpFileThroughARouteAtItsSecondConnection() {
         int port = 13389;
-        h2.start("route", List.of("socat", "TCP4-LISTEN:" + port + ",bind=" + h2.address(), "TCP4:" + h2.endpoint()));
+        h2.start(
+                "route",
+                List.of("socat", "TCP4-LISTEN:" + port + ",fork,bind=" + h2.address(), "TCP4:" + h2.endpoint()));
         Waiting.until("the route listens", LIMIT, () -> h2.isListening(port));
         site.run("resource create routed --pool=office --require-label=zone=west --route=direct=" + h2.address() + ":"
                 + port);
         Path file = h2.log("alice.rdp");
 
         String session = site.assign("--user=alice routed --rdp=" + file).getSession();
-        lab.typeOnClient("(DISPLAY=:77 \"$(command -v xfreerdp || command -v xfreerdp3)\" " + file + " /p:"
-                + ALICE.password() + " /cert:ignore /size:640x480 >\"$HOME/rdp-file.out\" 2>&1 &)");
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file)).isTrue();
+        DesktopClient window = lab.open(ALICE, file);
 
         site.awaitDesktop(ALICE, h2, session);
         assertThat(h2.machine().run("ss", "-H", "-t", "-n", "state", "established"))
                 .contains(":" + port + " ");
+        Waiting.until("the desktop is drawn", LIMIT, () -> isDrawn(h2.log("alice.png")));
+        window.close();
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file))
+                .as("after the logon")
+                .isFalse();
+    }
+
+    private static boolean isDrawn(Path picture) {
+        lab.screenshot(picture);
+        return DesktopLab.coloursIn(picture, 0) > 2;
     }
 
     @Test

@@ -10,12 +10,14 @@ import java.util.Optional;
  * @param sessionHelper whether its sessions run the session helper, which opens resources and reports them
  * @param sessionHelperProblem why it has no session helper, at most {@value #MAX_PROBLEM} characters
  * @param agentVersion at most {@value #MAX_VERSION} characters
+ * @param acceptsFileTickets whether the agent accepts tickets that are marked for an .rdp file
  */
 public record HostCapabilities(
         boolean oneSessionPerUser,
         boolean sessionHelper,
         Optional<String> sessionHelperProblem,
-        Optional<String> agentVersion) {
+        Optional<String> agentVersion,
+        boolean acceptsFileTickets) {
 
     /** Maximum length of the problem in characters. */
     public static final int MAX_PROBLEM = 256;
@@ -33,6 +35,6 @@ public record HostCapabilities(
 
     /** A host whose agent does not report its version. */
     public HostCapabilities(boolean oneSessionPerUser, boolean sessionHelper, Optional<String> sessionHelperProblem) {
-        this(oneSessionPerUser, sessionHelper, sessionHelperProblem, Optional.empty());
+        this(oneSessionPerUser, sessionHelper, sessionHelperProblem, Optional.empty(), false);
     }
 }

@@ -2,15 +2,12 @@ package io.usher.node.agent;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostIncarnation;
-import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.lease.HostLease;
 import io.usher.node.agent.load.LoadSource;
-import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.process.BootClock;
 import io.usher.node.ticket.HostKey;
-import io.usher.node.ticket.Ticket;
 import io.usher.node.ticket.TicketVerifier;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.ConnectRequest;
@@ -45,6 +42,7 @@ public final class Agent implements AutoCloseable {
     private final Presence presence;
     private final SessionHelpers helpers;
     private final Redemptions redemptions;
+    private final Clients clients;
     private final Inventories inventories;
     private final Pings pings;
     private final Observation observation;
@@ -101,7 +99,9 @@ public final class Agent implements AutoCloseable {
                 this::sendWhenRegistered,
                 helpers::admitted,
                 this::step);
-        this.redemptions = new Redemptions(verifier, lease, presence, refusedSessions, arrivals);
+        FileTickets files = new FileTickets(lease, presence, refusedSessions, parts.clock(), arrivals);
+        this.redemptions = new Redemptions(verifier, lease, presence, refusedSessions, files, arrivals);
+        this.clients = new Clients(loop, redemptions, files, presence, helpers, parts.clock(), this::look);
         this.inventories = new Inventories(
                 presence,
                 redemptions,
@@ -126,42 +126,14 @@ public final class Agent implements AutoCloseable {
         stepLater();
     }
 
-    /** Decides whether to admit a user who arrives with a ticket. */
+    /** Decides whether to admit a simulated user who arrives with a ticket. */
     public CompletionStage<Entry> admit(String token) {
-        CompletableFuture<Entry> entry = new CompletableFuture<>();
-        loop.execute(() -> redemptions.admit(token, entry));
-        return entry;
+        return clients.admit(token, Optional.empty());
     }
 
-    /** Records an admitted user's client until it has {@linkplain #left left}. Completes when it has to be closed. */
-    public CompletionStage<Void> connected(SessionId session) {
-        var end = CompletableFuture.supplyAsync(() -> presence.connected(session), loop);
-        look();
-        return end.thenCompose(ended -> ended);
-    }
-
-    /** Records how such a client is relayed to the session host, and how to close it alone. */
-    public void reached(Ticket ticket, HostConnection connection, Runnable close) {
-        loop.execute(() -> helpers.reached(ticket, connection, close));
-    }
-
-    /**
-     * Records that such a client has disconnected. If the session host had not answered it, no session will come of it.
-     */
-    public void left(Entry.Granted entry, boolean wasAnswered) {
-        loop.execute(() -> redemptions.left(entry, wasAnswered, parts.clock().sinceBoot()));
-        loop.execute(() -> helpers.left(entry.fence()));
-        look();
-    }
-
-    /** Records that the session host, to which the holder of this ticket would go, does not answer. */
-    public void turnAway(String token) {
-        loop.execute(() -> redemptions.turnAway(token));
-    }
-
-    /** Records that the session host did not answer an admitted user. */
-    public void foundNobody(Entry.Granted entry) {
-        loop.execute(() -> redemptions.foundNobody(entry));
+    /** Returns what the host's RDP listener asks about its clients, and reports them to. */
+    public Clients clients() {
+        return clients;
     }
 
     /** Observes the sessions soon instead of at the next regular time, since a client has come or gone. */

@@ -61,6 +61,8 @@ final class EarlyDisconnects {
             if (isOver && presence.isWithoutDesktop(session)) {
                 if (presence.isUnserved(session, unserved)) {
                     failed.add(departed.getValue().ticket());
+                } else if (presence.isExpectedBack(session)) {
+                    return false;
                 }
                 presence.cameToNothing(session);
             }

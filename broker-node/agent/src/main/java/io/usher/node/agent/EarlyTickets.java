@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Holds users who arrive before their ticket can be checked. A broker issues tickets from its start on, and its key may
@@ -16,9 +16,7 @@ final class EarlyTickets {
     /** A low limit, since any client can invent a key. */
     private static final int MAXIMUM = 256;
 
-    private record Held(String token, CompletableFuture<Entry> entry) {}
-
-    private final Map<Long, Held> waiting = new LinkedHashMap<>();
+    private final Map<Long, Attempt> waiting = new LinkedHashMap<>();
     private long latest;
     private final BiConsumer<Runnable, Duration> later;
     private final Duration limit;
@@ -35,26 +33,26 @@ final class EarlyTickets {
     }
 
     /** Holds a user until {@link #tryAgain}, and refuses the user if that takes too long or too many wait. */
-    void hold(String token, CompletableFuture<Entry> entry, Entry refusal) {
+    void hold(Attempt attempt, Entry refusal) {
         if (waiting.size() >= MAXIMUM) {
-            entry.complete(refusal);
+            attempt.entry().complete(refusal);
             return;
         }
         long number = ++latest;
-        waiting.put(number, new Held(token, entry));
+        waiting.put(number, attempt);
         later.accept(
                 () -> {
                     if (waiting.remove(number) != null) {
-                        entry.complete(refusal);
+                        attempt.entry().complete(refusal);
                     }
                 },
                 limit);
     }
 
     /** Decides again about all held users, who may be held again. */
-    void tryAgain(BiConsumer<String, CompletableFuture<Entry>> admit) {
-        List<Held> all = List.copyOf(waiting.values());
+    void tryAgain(Consumer<Attempt> admit) {
+        List<Attempt> all = List.copyOf(waiting.values());
         waiting.clear();
-        all.forEach(held -> admit.accept(held.token(), held.entry()));
+        all.forEach(admit);
     }
 }

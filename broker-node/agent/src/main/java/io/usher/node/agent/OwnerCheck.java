@@ -80,6 +80,11 @@ final class OwnerCheck {
     boolean admitted(Ticket ticket, RedeemResult result, Duration now) {
         isStrict = result.getCheckOwner();
         Visit visit = visit(ticket, now);
+        if (visit.answer.isPresent()) {
+            // The client of an .rdp file is back, and may log on as anybody again.
+            visit.isConfirmed = false;
+            visit.lastSeen = now;
+        }
         visit.answer = Optional.of(result);
         return isOpen(visit);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -36,6 +37,9 @@ final class Presence {
     private final List<SessionId> connected = new ArrayList<>();
     /** Completes when the connected clients of a session have to be closed. */
     private final Map<SessionId, CompletableFuture<Void>> clientEnds = new TreeMap<>();
+
+    /** The sessions whose client may connect again with its .rdp file. */
+    private final Set<SessionId> expectedBack = new TreeSet<>();
 
     private Optional<List<ObservedSession>> observed = Optional.empty();
 
@@ -131,6 +135,20 @@ final class Presence {
         }
     }
 
+    /** Sets whether a client may connect again. Until then a session without a desktop keeps its seat. */
+    void expectBack(SessionId session, boolean isExpected) {
+        if (isExpected) {
+            expectedBack.add(session);
+        } else {
+            expectedBack.remove(session);
+        }
+    }
+
+    /** Whether a session has no desktop yet, and is kept for a client that may connect again. */
+    boolean isExpectedBack(SessionId session) {
+        return expectedBack.contains(session) && !sessionOfKey.containsValue(session);
+    }
+
     /** Whether the session has a desktop here, or a client that may get one. */
     boolean isHere(SessionId session) {
         return connected.contains(session) || sessionOfKey.containsValue(session);
@@ -218,7 +236,8 @@ final class Presence {
                 .forEach(key -> unknownSessions.putIfAbsent(key, now));
         arrivals.entrySet()
                 .removeIf(arrival -> now.minus(arrival.getValue().since()).compareTo(arrivalLimit) > 0
-                        && !connected.contains(arrival.getKey()));
+                        && !connected.contains(arrival.getKey())
+                        && !isExpectedBack(arrival.getKey()));
         unnamed.values().removeIf(arrival -> now.compareTo(arrival.until()) > 0);
     }
 

@@ -20,7 +20,12 @@ final class Redemption {
         this.isSuperseded = accepted.isSuperseded();
         this.entry = entry;
         this.isLetIn = admitted;
-        this.message = ConnectRequest.Redeem.newBuilder()
+        this.message = request(ticket, epoch, admitted);
+    }
+
+    /** Returns a new request to redeem a ticket. */
+    static ConnectRequest.Redeem request(Ticket ticket, long epoch, boolean admitted) {
+        return ConnectRequest.Redeem.newBuilder()
                 .setEpoch(epoch)
                 .setSession(AgentResourceNames.session(ticket.session()))
                 .setFence(ticket.fence().toString())

@@ -50,6 +50,7 @@ final class Redemptions {
     private final RefusedSessions refusedSessions;
     private final Wiring wiring;
     private final EarlyTickets early;
+    private final FileTickets files;
     private final Map<Long, Redemption> pending = new LinkedHashMap<>();
     /** Assignments of users who got no desktop, with the reason. */
     private final Map<Fence, String> unserved = new LinkedHashMap<>();
@@ -79,7 +80,9 @@ final class Redemptions {
             HostLease lease,
             Presence presence,
             RefusedSessions refusedSessions,
+            FileTickets files,
             Wiring wiring) {
+        this.files = files;
         this.verifier = verifier;
         this.lease = lease;
         this.presence = presence;
@@ -99,23 +102,28 @@ final class Redemptions {
         return pending.values().stream().anyMatch(Redemption::isLetIn);
     }
 
-    void admit(String token, CompletableFuture<Entry> entry) {
+    void admit(Attempt attempt) {
+        if (files.readmit(attempt)) {
+            return;
+        }
+        CompletableFuture<Entry> entry = attempt.entry();
         Optional<LogTime> latest = lease.latestLogTime();
         if (latest.isEmpty()) {
-            early.hold(token, entry, new Entry.Denied("outside_lease"));
+            early.hold(attempt, new Entry.Denied("outside_lease"));
             return;
         }
         if (pending.size() >= MAXIMUM_PENDING) {
             entry.complete(new Entry.Denied("overloaded"));
             return;
         }
-        TicketVerdict verdict = verifier.redeem(token, latest.get());
+        TicketVerdict verdict = verifier.redeem(attempt.token(), latest.get());
         if (verdict instanceof TicketVerdict.Accepted accepted) {
+            files.verified(accepted, attempt);
             ask(accepted, entry);
         } else if (verdict instanceof TicketVerdict.Refused refused) {
             Entry refusal = new Entry.Denied(name(refused.refusal()));
             if (refused.refusal() == TicketRefusal.UNKNOWN_KEY) {
-                early.hold(token, entry, refusal);
+                early.hold(attempt, refusal);
             } else {
                 entry.complete(refusal);
             }
@@ -160,6 +168,7 @@ final class Redemptions {
         }
         pending.clear();
         departures.clear();
+        files.clear();
     }
 
     /** Whether a broker could not decide. */
@@ -170,7 +179,8 @@ final class Redemptions {
     void answered(ConnectResponse.RedeemResult result, Duration now) {
         Redemption redemption = pending.get(result.getEpoch());
         if (redemption == null) {
-            return; // Answered before on another stream, or given up.
+            files.answered(result);
+            return; // Otherwise answered before on another stream, or given up.
         }
         String reason = result.getRefusalReason();
         if (isUndecided(result)) {
@@ -186,6 +196,7 @@ final class Redemptions {
             if (!redemption.hasComeToNothing()) {
                 departures.returned(redemption.ticket().session());
                 presence.arrived(redemption.ticket().session(), result.getUser(), now);
+                files.confirmed(redemption.ticket(), result);
                 wiring.admitted().accept(redemption.ticket(), result);
             }
             grant(redemption, Optional.of(result.getUser()));
@@ -239,6 +250,7 @@ final class Redemptions {
      * can go to another host. A user whose desktop is on this host keeps the ticket.
      */
     void turnAway(String token) {
+        files.turnedAway(token);
         boolean hasDesktop = TicketCodec.decode(token) instanceof TicketDecoding.Decoded decoded
                 && presence.isHere(decoded.ticket().session());
         if (hasDesktop) {
@@ -266,6 +278,7 @@ final class Redemptions {
         }
         presence.left(entry.session(), now);
         departures.left(entry, now);
+        files.left(entry);
         wiring.changed().run();
     }
 
@@ -276,6 +289,7 @@ final class Redemptions {
      * @param without users to whom the session host has given no desktop, according to itself
      */
     void seen(Map<String, Duration> without, Duration now) {
+        files.closeFinished();
         for (Fence ticket : departures.takeFailed(without, now)) {
             LOG.warn("the user of ticket={} was admitted and got no desktop", ticket);
             unserved.put(ticket, NO_DESKTOP);

@@ -37,6 +37,7 @@ final class RegistrationMessage {
                         .setAgentInstance(key.instance())
                         .setWeight(host.weight())
                         .setMaxSessions(host.maxSessions())
+                        .setAcceptsFileTickets(true)
                         .mergeFrom(parts.questions().capabilities())
                         .build(),
                 host.endpoint(),

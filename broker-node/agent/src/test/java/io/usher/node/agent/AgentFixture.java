@@ -26,6 +26,7 @@ import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +152,16 @@ final class AgentFixture implements AutoCloseable {
 
     /** Has a user knock, and waits for nothing. */
     CompletableFuture<Entry> knock(String ticket) {
-        return agent.admit(ticket).toCompletableFuture();
+        return knock(ticket, InetAddress.getLoopbackAddress());
+    }
+
+    CompletableFuture<Entry> knock(String ticket, InetAddress client) {
+        return agent.clients().admit(ticket, client).toCompletableFuture();
+    }
+
+    /** Has the door tell that the client shows a logon window or a desktop. */
+    void showScreen(Entry.Granted entry) {
+        agent.clients().showsScreen(entry);
     }
 
     /** Has a user knock, and returns what the agent decided in the end. */
@@ -161,27 +171,27 @@ final class AgentFixture implements AutoCloseable {
 
     /** Has the door tell of a client that was let in. The result completes when the door has to close it. */
     CompletionStage<Void> connect(SessionId session) {
-        return agent.connected(session);
+        return agent.clients().connected(session);
     }
 
     /** Has the door tell how it relays the client of a ticket. */
     void relay(long fence, HostConnection connection, Runnable close) {
-        agent.reached(content(fence, Duration.ofSeconds(30)), connection, close);
+        agent.clients().reached(content(fence, Duration.ofSeconds(30)), connection, close);
     }
 
     /** Has the door tell that the client is gone. */
     void leave(Entry.Granted entry, boolean wasAnswered) {
-        agent.left(entry, wasAnswered);
+        agent.clients().left(entry, wasAnswered);
     }
 
     /** Has the door tell that nobody answered there. */
     void findNobody(Entry.Granted entry) {
-        agent.foundNobody(entry);
+        agent.clients().foundNobody(entry);
     }
 
     /** Has the door tell that it let somebody in to nobody. */
     void turnAway(String ticket) {
-        agent.turnAway(ticket);
+        agent.clients().turnAway(ticket);
     }
 
     void answerRedemptions(ConnectResponse.RedeemResult result) {

@@ -9,6 +9,7 @@ import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.UserMessage;
 import io.usher.node.agent.session.XDisplay;
+import io.usher.node.ticket.TicketCodec;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
 import io.usher.proto.v1.ConnectRequest.MessageCase;
@@ -120,6 +121,19 @@ class AgentLaunchTest {
             assertThat(ending.next()).contains(OPEN_EDITOR);
         }
 
+        assertThat(connect(NOTHING).next()).contains(OPEN_EDITOR);
+    }
+
+    @Test
+    void opensTheApplicationOfAFileWhoseClientIsBackAfterADialog() throws IOException {
+        String file = TicketCodec.forFile(ticket(100));
+        fixture.answerRedemptions(application("editor"));
+        fixture.leave((Entry.Granted) fixture.admit(file), true);
+        fixture.passTo(Duration.ofSeconds(15));
+        fixture.answerRedemptions(FakeBroker.refusal("TICKET_USED"));
+        fixture.connect(((Entry.Granted) fixture.admit(file)).session());
+
+        startSession();
         assertThat(connect(NOTHING).next()).contains(OPEN_EDITOR);
     }
 

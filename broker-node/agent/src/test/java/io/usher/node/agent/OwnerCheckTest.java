@@ -157,6 +157,18 @@ class OwnerCheckTest {
     }
 
     @Test
+    void eachConnectionOfAFileIsChecked() {
+        arrive(1, strict("guest"));
+        observe(desktop("guest"));
+        check.traced(Map.of(connection(1), DISPLAY));
+        check.left(ticket(1, "guest").fence(), now);
+
+        arrive(1, strict("guest"));
+
+        assertThat(check.unconfirmed()).containsExactly(connection(1));
+    }
+
+    @Test
     void otherSitesAreNotChecked() {
         arrive(1, strict("guest").setCheckOwner(false));
 

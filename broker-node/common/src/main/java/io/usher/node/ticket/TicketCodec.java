@@ -18,6 +18,7 @@ public final class TicketCodec {
 
     static final int SIGNATURE_BYTES = 64;
 
+    private static final String FILE_MARK = ".f";
     private static final byte SIGNED = 1;
     private static final byte SEALED = 2;
     // Keeps a signature over ticket bytes from being taken for a signature over anything else.
@@ -55,8 +56,22 @@ public final class TicketCodec {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(all.array());
     }
 
-    /** Decodes a text of any origin. Never throws on bad input; the answer never holds the text. */
-    public static TicketDecoding decode(String text) {
+    /** Marks a ticket for an .rdp file, whose client may connect several times. Older agents refuse such a text. */
+    public static String forFile(String ticket) {
+        return ticket + FILE_MARK;
+    }
+
+    /** Whether a routing token is marked for an .rdp file. */
+    public static boolean isForFile(String token) {
+        return token.endsWith(FILE_MARK);
+    }
+
+    /** Decodes a routing token of any origin. Never throws on bad input; the answer never holds the text. */
+    public static TicketDecoding decode(String token) {
+        return decodeTicket(isForFile(token) ? token.substring(0, token.length() - FILE_MARK.length()) : token);
+    }
+
+    private static TicketDecoding decodeTicket(String text) {
         if (text.length() > MAXIMUM_TEXT_LENGTH) {
             return new TicketDecoding.Malformed(TicketDecoding.Fault.LENGTH);
         }

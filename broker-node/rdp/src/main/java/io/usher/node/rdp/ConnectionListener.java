@@ -27,6 +27,9 @@ public interface ConnectionListener {
     /** A session host on the route has answered. */
     default void answered() {}
 
+    /** The session host has got past TLS and NLA, so the client shows a logon window or a desktop. */
+    default void showsScreen() {}
+
     /**
      * No session host on the route accepted the connection or answered, although the client waited for long. Called
      * once at most.

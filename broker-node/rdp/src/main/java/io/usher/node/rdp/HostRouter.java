@@ -116,6 +116,11 @@ public final class HostRouter implements Router {
         }
 
         @Override
+        public void showsScreen() {
+            own.showsScreen();
+        }
+
+        @Override
         public void foundNobody() {
             isDown = true;
             own.foundNobody();

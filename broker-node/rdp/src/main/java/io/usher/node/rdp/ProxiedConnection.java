@@ -187,6 +187,7 @@ final class ProxiedConnection {
                 if (host.remoteAddress() instanceof InetSocketAddress remote) {
                     admitted.listener().reached((InetSocketAddress) host.localAddress(), remote);
                 }
+                host.pipeline().addLast(new ScreenWatch(admitted.listener()));
                 splice(packet.routed(way.ticket()), host);
             } else if (client.isOpen()) {
                 LOG.warn(

@@ -7,6 +7,7 @@ import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UpdateSignIn;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.NameForm;
@@ -29,6 +30,7 @@ import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.factor.SecondFactorGate;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.RoleMapping;
@@ -162,7 +164,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         boolean isPortal = SignInScope.isPortal();
         calls.answer(
                 observer,
-                call -> lookup.find(call, sha256(request.getToken())).thenCompose(found -> {
+                call -> find(call, request).thenCompose(found -> {
                     SignIn signIn = required(found);
                     boolean canCheck = isPortal
                             && request.getCheckedMethodsList()
@@ -175,6 +177,21 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                                     .setCredential(credential)
                                     .build());
                 }));
+    }
+
+    /** Below level 4 a hash is refused, as by the older brokers that the site may still have. */
+    private CompletionStage<ReadResult<Optional<SignIn>>> find(Call call, GetSignInRequest request) {
+        if (request.getTokenSha256().isEmpty()) {
+            return lookup.find(call, sha256(request.getToken()));
+        }
+        SignInScope.requirePortalForHash();
+        return call.read(Freshness.STALE, view -> view.featureLevel().covers(FeatureLevel.SECURITY))
+                .thenCompose(isSupported -> {
+                    if (!isSupported.value()) {
+                        throw InvalidFieldsException.of("token_sha256", "must be empty below feature level 4");
+                    }
+                    return lookup.find(call, request.getTokenSha256());
+                });
     }
 
     @Override

@@ -104,6 +104,41 @@ class LaunchGrpcTest {
     }
 
     @Test
+    void marksTheTicketOfAFileOnlyForAnAgentThatAcceptsIt() {
+        AssignSessionRequest.Builder request = request(DESK)
+                .addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)
+                .addFormats(AnswerFormat.ANSWER_FORMAT_LOAD_BALANCE_INFO);
+        ConnectRequest.Builder current = registration("h1", "pools/office", "instance").toBuilder();
+        current.getRegisterBuilder().setAcceptsFileTickets(true);
+        agent.say(current.build());
+        assertThat(assign(request).getLoadBalanceInfo()).as("below level 4").doesNotEndWith(".f");
+        upgradeAndRegister();
+        assertThat(assign(request).getLoadBalanceInfo()).as("older agent").doesNotEndWith(".f");
+
+        agent.say(current.build());
+        Assignment assignment = assign(request);
+
+        assertThat(assignment.getLoadBalanceInfo()).isEqualTo(assignment.getTicket() + ".f");
+        assertThat(assignment.getRdpFile()).contains("loadbalanceinfo:s:" + assignment.getTicket() + ".f\r\n");
+    }
+
+    /** Agents rely on these reasons when the client of an .rdp file is back. */
+    @Test
+    void tellsARedeemedTicketFromOneThatWasReplaced() {
+        upgradeAndRegister();
+        Assignment first = assign(request(DESK));
+        arrive(first);
+
+        agent.say(redeem(++epoch, first, "again"));
+        assertThat(agent.last(MessageCase.REDEEM_RESULT).getRedeemResult().getRefusalReason())
+                .isEqualTo("TICKET_USED");
+        assign(request(DESK));
+        agent.say(redeem(++epoch, first, "too-late"));
+        assertThat(agent.last(MessageCase.REDEEM_RESULT).getRedeemResult().getRefusalReason())
+                .isEqualTo("STALE_FENCE");
+    }
+
+    @Test
     void reportsAPoolWithoutAnEnabledDesktop() {
         upgradeAndRegister();
         api.broker.apply(

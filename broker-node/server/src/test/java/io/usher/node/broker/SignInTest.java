@@ -118,6 +118,18 @@ class SignInTest {
 
         assertThat(get(portal, token).getSalt()).isEqualTo(SALT);
         assertThat(get(broker.administrator(), token).getSalt()).isEmpty();
+        GetSignInRequest byHash = GetSignInRequest.newBuilder()
+                .setTokenSha256(SignInToken.sha256(token))
+                .build();
+        assertThat(SignInServiceGrpc.newBlockingStub(portal)
+                        .getSignIn(byHash)
+                        .getSignIn()
+                        .getSalt())
+                .isEqualTo(SALT);
+        assertThat(Errors.of(() -> SignInServiceGrpc.newBlockingStub(broker.administrator())
+                                .getSignIn(byHash))
+                        .code())
+                .isEqualTo(Code.PERMISSION_DENIED);
         for (Channel other : List.of(gateway, broker.administrator())) {
             assertThat(Errors.of(() -> create(other, SignInToken.create(), person("carl")))
                             .code())

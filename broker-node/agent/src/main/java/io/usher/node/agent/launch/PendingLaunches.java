@@ -81,6 +81,7 @@ final class PendingLaunches {
         if (isAbandoned && next.opens()) {
             launches.clear(); // Left by a failed logon. The user now asks for something else.
         }
+        launches.removeIf(launch -> launch.id().equals(next.id())); // The client of an .rdp file is back.
         if (launches.size() == MAX_LAUNCHES) {
             launches.remove(0);
         }

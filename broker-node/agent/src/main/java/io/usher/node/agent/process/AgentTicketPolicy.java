@@ -25,7 +25,8 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements Tick
     public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
         return shadows.flatMap(host -> host.admit(token))
                 .<CompletionStage<Admission>>map(CompletableFuture::completedFuture)
-                .orElseGet(() -> agent.admit(token).thenApply(entry -> admission(entry, token)));
+                .orElseGet(() ->
+                        agent.clients().admit(token, client.getAddress()).thenApply(entry -> admission(entry, token)));
     }
 
     private Admission admission(Entry entry, String token) {
@@ -33,7 +34,7 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements Tick
             // The agent has verified it.
             Ticket ticket = ((TicketDecoding.Decoded) TicketCodec.decode(token)).ticket();
             Visitor visitor = new Visitor(agent, granted, ticket, new CompletableFuture<>());
-            agent.connected(granted.session()).thenAccept(visitor.end()::complete);
+            agent.clients().connected(granted.session()).thenAccept(visitor.end()::complete);
             return new Admission.Admitted(granted.session().toString(), visitor);
         }
         return new Admission.Refused(((Entry.Denied) entry).reason());
@@ -41,7 +42,7 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements Tick
 
     @Override
     public void turnedAway(String token) {
-        agent.turnAway(token);
+        agent.clients().turnAway(token);
     }
 
     private record Visitor(Agent agent, Entry.Granted entry, Ticket ticket, CompletableFuture<Void> end)
@@ -49,17 +50,22 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements Tick
 
         @Override
         public void reached(InetSocketAddress local, InetSocketAddress sessionHost) {
-            agent.reached(ticket, new HostConnection(local, sessionHost), () -> end.complete(null));
+            agent.clients().reached(ticket, new HostConnection(local, sessionHost), () -> end.complete(null));
+        }
+
+        @Override
+        public void showsScreen() {
+            agent.clients().showsScreen(entry);
         }
 
         @Override
         public void foundNobody() {
-            agent.foundNobody(entry);
+            agent.clients().foundNobody(entry);
         }
 
         @Override
         public void left(boolean wasAnswered) {
-            agent.left(entry, wasAnswered);
+            agent.clients().left(entry, wasAnswered);
         }
     }
 }

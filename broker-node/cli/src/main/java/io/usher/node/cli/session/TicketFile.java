@@ -2,6 +2,7 @@ package io.usher.node.cli.session;
 
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.files.RdpFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,8 +20,6 @@ final class TicketFile {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     private TicketFile() {}
 
     /**
@@ -33,18 +32,12 @@ final class TicketFile {
     }
 
     /**
-     * Writes or replaces a file for a Remote Desktop client, which holds a ticket. Such clients read ASCII, and UTF-16
-     * behind a byte order mark; a name beyond ASCII takes the latter.
+     * Writes or replaces a file for a Remote Desktop client, which holds a ticket.
      *
      * @throws CommandFailedException if it cannot be written; the assignment remains valid
      */
     static void writeRdp(Path file, String text) {
-        boolean ascii = StandardCharsets.US_ASCII.newEncoder().canEncode(text);
-        write(
-                file,
-                ascii
-                        ? text.getBytes(StandardCharsets.US_ASCII)
-                        : (BYTE_ORDER_MARK + text).getBytes(StandardCharsets.UTF_16LE));
+        write(file, RdpFile.parse(text).bytes());
     }
 
     private static void write(Path file, byte[] contents) {

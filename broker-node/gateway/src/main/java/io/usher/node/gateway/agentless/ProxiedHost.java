@@ -147,14 +147,14 @@ final class ProxiedHost implements AutoCloseable {
 
         @Override
         public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
-            return agent.admit(token).thenApply(this::admission);
+            return agent.clients().admit(token, client.getAddress()).thenApply(this::admission);
         }
 
         private Admission admission(Entry entry) {
             if (!(entry instanceof Entry.Granted granted)) {
                 return new Admission.Refused(((Entry.Denied) entry).reason());
             }
-            agent.connected(granted.session());
+            agent.clients().connected(granted.session());
             // Without an answer of the brokers the agent does not know the user.
             Optional<ProxiedSessions.Connection> connection =
                     granted.user().map(user -> sessions.arrived(new UserName(user)));
@@ -163,7 +163,7 @@ final class ProxiedHost implements AutoCloseable {
 
         @Override
         public void turnedAway(String token) {
-            agent.turnAway(token);
+            agent.clients().turnAway(token);
         }
     }
 
@@ -182,14 +182,19 @@ final class ProxiedHost implements AutoCloseable {
         }
 
         @Override
+        public void showsScreen() {
+            agent.clients().showsScreen(entry);
+        }
+
+        @Override
         public void foundNobody() {
-            agent.foundNobody(entry);
+            agent.clients().foundNobody(entry);
         }
 
         @Override
         public void left(boolean wasAnswered) {
             connection.ifPresent(sessions::left);
-            agent.left(entry, wasAnswered);
+            agent.clients().left(entry, wasAnswered);
         }
     }
 }

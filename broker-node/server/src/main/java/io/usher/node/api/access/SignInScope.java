@@ -28,6 +28,14 @@ public final class SignInScope {
         }
     }
 
+    /** Refuses a caller that is no portal: a hash is no proof of a sign-in. */
+    public static void requirePortalForHash() {
+        if (!isPortal()) {
+            throw Denial.of("reading a sign-in by its hash", AccessTable.PORTALS, Caller.current())
+                    .because("other callers need its token");
+        }
+    }
+
     /** Returns the claims of the present caller, who has to be staff, and not by a sign-in. */
     public static SignInClaims ofCaller(String salt) {
         Caller caller = Caller.current();

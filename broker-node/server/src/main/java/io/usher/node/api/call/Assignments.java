@@ -6,7 +6,6 @@ import io.usher.node.api.mapping.AssignmentFormats;
 import io.usher.node.api.mapping.SessionMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.Assignment;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -21,14 +20,16 @@ public final class Assignments {
     }
 
     public CompletionStage<Assignment> of(Call call, Granted granted, ResourceId resource, AssignmentFormats forms) {
-        CompletionStage<String> ticket = tickets.of(call, granted);
-        if (!forms.needResource()) {
-            return ticket.thenApply(
-                    text -> forms.addTo(SessionMapping.toProto(granted, text), granted.user(), Optional.empty()));
+        CompletionStage<Assignment> plain =
+                tickets.of(call, granted).thenApply(ticket -> SessionMapping.toProto(granted, ticket));
+        if (forms.wanted().isEmpty()) {
+            return plain;
         }
         // Linearizable, since this broker may not have applied the assignment yet.
-        return ticket.thenCombine(
-                call.read(Freshness.LINEARIZABLE, view -> view.resource(resource)),
-                (text, found) -> forms.addTo(SessionMapping.toProto(granted, text), granted.user(), found.value()));
+        return plain.thenCombine(
+                call.read(
+                        Freshness.LINEARIZABLE,
+                        view -> new AssignmentFormats.Target(view.resource(resource), view.host(granted.host()))),
+                (assignment, found) -> forms.addTo(assignment, granted.user(), found.value()));
     }
 }

@@ -87,7 +87,9 @@ public final class AgentMapping {
         return new HostCapabilities(
                 register.getOneSessionPerUser(),
                 register.getSessionHelper(),
-                Optional.of(problem).filter(text -> !text.isEmpty()));
+                Optional.of(problem).filter(text -> !text.isEmpty()),
+                Optional.empty(),
+                register.getAcceptsFileTickets());
     }
 
     public static HostPing toPing(ConnectRequest.Ping ping, HostId host, HostIncarnation incarnation) {

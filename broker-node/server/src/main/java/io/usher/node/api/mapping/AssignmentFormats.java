@@ -1,9 +1,13 @@
 package io.usher.node.api.mapping;
 
+import io.usher.core.model.host.Host;
 import io.usher.core.model.resource.Resource;
+import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.files.RdpFile;
+import io.usher.node.ticket.TicketCodec;
 import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
@@ -42,23 +46,45 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
         return Set.copyOf(formats);
     }
 
-    /** Whether the resource has to be read. */
-    public boolean needResource() {
-        return wanted.contains(AnswerFormat.ANSWER_FORMAT_RDP_FILE);
-    }
+    /**
+     * What an assignment leads to. Each is empty if it was removed meanwhile.
+     *
+     * @param resource the requested resource
+     */
+    public record Target(Optional<Resource> resource, Optional<Host> host) {}
 
     /** Returns the assignment, including its ticket, with the requested formats. */
-    public Assignment addTo(Assignment assignment, UserName user, Optional<Resource> resource) {
-        if (wanted.isEmpty()) {
-            return assignment;
-        }
+    public Assignment addTo(Assignment assignment, UserName user, Target target) {
+        boolean isForFile = target.host()
+                .filter(host -> host.registration().capabilities().acceptsFileTickets())
+                .isPresent();
+        String token = isForFile ? TicketCodec.forFile(assignment.getTicket()) : assignment.getTicket();
         Assignment.Builder builder = assignment.toBuilder();
         if (wanted.contains(AnswerFormat.ANSWER_FORMAT_LOAD_BALANCE_INFO)) {
-            builder.setLoadBalanceInfo(assignment.getTicket());
+            builder.setLoadBalanceInfo(token);
         }
         if (wanted.contains(AnswerFormat.ANSWER_FORMAT_RDP_FILE)) {
-            builder.setRdpFile(RdpFile.of(assignment, user.value(), resource));
+            // Clients try one address only: an "alternate full address" replaces the "full address".
+            RdpFile file = new RdpFile()
+                    .set("full address", assignment.getRoutes(0).getEndpoint())
+                    .set("username", user.value())
+                    .set("loadbalanceinfo", token);
+            target.resource()
+                    .filter(found -> found.kind() == ResourceKind.APPLICATION && !assignment.getHostOpensResource())
+                    .ifPresent(application -> addProgram(file, application, target.host()));
+            builder.setRdpFile(file.text());
         }
         return builder.build();
+    }
+
+    private static void addProgram(RdpFile file, Resource application, Optional<Host> host) {
+        String commandLine = application.settings().commandLine();
+        String name = application.settings().displayName();
+        host.flatMap(found -> found.settings().agentlessAddress())
+                .flatMap(agentless -> RemoteApp.of(commandLine))
+                .ifPresentOrElse(
+                        program -> program.addTo(
+                                file, name.isEmpty() ? application.id().value() : name),
+                        () -> file.set("alternate shell", commandLine));
     }
 }

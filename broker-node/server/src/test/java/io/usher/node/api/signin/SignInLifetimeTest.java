@@ -1,6 +1,7 @@
 package io.usher.node.api.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
@@ -61,6 +62,18 @@ class SignInLifetimeTest {
         assertThat(site.submitted).filteredOn(UpdateSignIn.class::isInstance).hasSize(29);
         site.broker.elapse(Duration.ofMinutes(1));
         assertThat(isLive(get(used))).isFalse();
+    }
+
+    @Test
+    void aHashFindsASignInFromLevelFourOn() {
+        GetSignInRequest.Builder byHash =
+                GetSignInRequest.newBuilder().setTokenSha256(SignInToken.sha256(site.signIn("vera", "")));
+        assertThatThrownBy(() -> site.signIns.getSignIn(byHash.build())).hasMessageContaining("INVALID_ARGUMENT");
+
+        site.upgrade();
+
+        assertThat(isLive(byHash)).isTrue();
+        assertThat(isLive(byHash.setTokenSha256("0".repeat(64)))).isFalse();
     }
 
     @Test
