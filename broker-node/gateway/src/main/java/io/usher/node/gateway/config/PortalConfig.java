@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param listen where browsers connect
  * @param tls what it presents to browsers; empty for plain HTTP, which is on loopback
  * @param proxies the reverse proxies in front of it
+ * @param rdpFiles where its .rdp files lead
  * @param resource the resource for RDP clients that connect to the same port; empty if they are refused
  * @param hostAccounts whether people sign in with the accounts that they have on the hosts
  * @param directory checks names and passwords; empty for none
@@ -30,10 +31,19 @@ public record PortalConfig(
         Address listen,
         Optional<Tls> tls,
         Proxies proxies,
+        RdpFiles rdpFiles,
         Optional<String> resource,
         boolean hostAccounts,
         Optional<DirectorySettings> directory,
         Optional<OidcClientSettings> oidc) {
+
+    /** Where the portal's .rdp files lead. */
+    public enum RdpFiles {
+        /** Through the RD Gateway at the portal's address. */
+        GATEWAY,
+        /** To the first route of the resource. */
+        DIRECT
+    }
 
     /**
      * The reverse proxies in front of a portal.

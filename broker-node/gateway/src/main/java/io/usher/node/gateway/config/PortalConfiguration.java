@@ -31,6 +31,7 @@ final class PortalConfiguration {
                         PortalOptions.RESOURCE,
                         PortalOptions.PROXIES,
                         PortalOptions.PUBLIC_URL,
+                        PortalOptions.RDP_FILES,
                         PortalOptions.HOST_ACCOUNTS,
                         PortalOptions.SERVERS,
                         PortalOptions.ISSUER)
@@ -141,6 +142,7 @@ final class PortalConfiguration {
                         new PortalConfig.Proxies(
                                 settings.find(PortalOptions.PROXIES).orElse(List.of()),
                                 settings.find(PortalOptions.PUBLIC_URL)),
+                        settings.find(PortalOptions.RDP_FILES).orElse(PortalConfig.RdpFiles.GATEWAY),
                         settings.find(PortalOptions.RESOURCE),
                         settings.find(PortalOptions.HOST_ACCOUNTS).orElse(!hasOtherWay()),
                         directory(),

@@ -53,6 +53,12 @@ final class PortalOptions {
             "https://desktops.example.net",
             "Address at which users open the portal through a reverse proxy. Required if the proxy",
             "does not pass on the host name and port in the Host header.");
+    static final Option<PortalConfig.RdpFiles> RDP_FILES = Option.optional(
+            "portal.rdp-files",
+            OptionTypes.choice("ROUTE", PortalConfig.RdpFiles.class),
+            "direct",
+            "Where downloaded .rdp files connect: gateway, through the portal's address, whose certificate",
+            "the clients must trust; or direct, to the host. Default: gateway.");
 
     static final Option<URI> ACME_DIRECTORY = Option.optional(
             "portal.acme.directory",
@@ -187,6 +193,7 @@ final class PortalOptions {
             RESOURCE,
             PROXIES,
             PUBLIC_URL,
+            RDP_FILES,
             ACME_DIRECTORY,
             ACME_NAMES,
             ACME_EMAIL,

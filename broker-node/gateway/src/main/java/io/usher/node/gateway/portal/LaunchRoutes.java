@@ -10,8 +10,6 @@ import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.EndOwnSessionRequest;
-import io.usher.proto.v1.GetAccountGroupsRequest;
-import io.usher.proto.v1.GetAccountGroupsResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.QueueServiceGrpc;
@@ -36,11 +34,13 @@ final class LaunchRoutes {
     private final SiteClient brokers;
     private final SignInCookies cookies;
     private final Catalog catalog;
+    private final RdpDownloads downloads;
 
-    LaunchRoutes(SiteClient brokers, SignInCookies cookies, Catalog catalog) {
+    LaunchRoutes(SiteClient brokers, SignInCookies cookies, Catalog catalog, RdpDownloads downloads) {
         this.brokers = brokers;
         this.cookies = cookies;
         this.catalog = catalog;
+        this.downloads = downloads;
     }
 
     void addTo(Router router) {
@@ -61,7 +61,7 @@ final class LaunchRoutes {
                 .compose(resource -> assign(
                                 exchange,
                                 visitor,
-                                waitingIfNew(request(exchange, visitor, resource))
+                                waitingIfNew(request(exchange, resource))
                                         .addAllBlockedTransfers(resource.getBlockedTransfersList()))
                         .map(answer -> answer.hasAssignment()
                                 ? launched(visitor, answer.getAssignment(), LaunchTerms.of(resource))
@@ -75,44 +75,27 @@ final class LaunchRoutes {
         return request.getSession().isEmpty() ? request.setMaxWait(LONGEST_WAIT) : request;
     }
 
+    /** A file that leads through the gateway needs no ticket, but this way the page can show a refusal. */
     private Future<JsonObject> rdpFile(Exchange exchange, Visitor visitor) {
-        return catalog.resource(exchange, visitor, exchange.text("resource"))
-                .compose(resource -> assign(
-                        exchange,
-                        visitor,
-                        request(exchange, visitor, resource).addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)))
-                .map(answer -> JsonObject.of("file", answer.getAssignment().getRdpFile()));
+        return catalog.resource(exchange, visitor, exchange.text("resource")).compose(resource -> {
+            AssignSessionRequest request = request(exchange, resource)
+                    .addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)
+                    .build();
+            return assign(exchange, visitor, request.toBuilder())
+                    .compose(answer -> downloads.of(exchange, visitor, request, answer.getAssignment()));
+        });
     }
 
-    private AssignSessionRequest.Builder request(Exchange exchange, Visitor visitor, UserResource resource) {
+    private static AssignSessionRequest.Builder request(Exchange exchange, UserResource resource) {
         return AssignSessionRequest.newBuilder()
-                .setUser(visitor.user())
-                .setSignInToken(visitor.token())
                 .setResource(resource.getResource())
                 .setSession(exchange.optionalText("session").orElse(""))
-                .setReconnect(exchange.flag("reconnect"))
-                .setClientAddress(exchange.client().getHostAddress())
-                .setGateway(catalog.gateway());
+                .setReconnect(exchange.flag("reconnect"));
     }
 
     private Future<AssignSessionResponse> assign(
             Exchange exchange, Visitor visitor, AssignSessionRequest.Builder request) {
-        return groups(exchange, visitor, request.getResource())
-                .compose(groups -> exchange.after(
-                        brokers.assign(request.addAllGroups(groups).build())));
-    }
-
-    /** The groups that a host has reported may not count in other pools. The catalog has applied them already. */
-    private Future<List<String>> groups(Exchange exchange, Visitor visitor, String resource) {
-        if (visitor.signIn().getHost().isEmpty()) {
-            return Future.succeededFuture(visitor.signIn().getGroupsList());
-        }
-        GetAccountGroupsRequest request = GetAccountGroupsRequest.newBuilder()
-                .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
-                .setResource(resource)
-                .build();
-        return exchange.after(brokers.callAsync(LogonServiceGrpc.getGetAccountGroupsMethod(), request))
-                .map(GetAccountGroupsResponse::getGroupsList);
+        return exchange.after(new Assigner(brokers, catalog.gateway()).assign(visitor, exchange.client(), request));
     }
 
     private static JsonObject launched(Visitor visitor, Assignment assignment, LaunchTerms terms) {

@@ -5,8 +5,6 @@ import io.usher.client.SiteClient;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.rdp.HostConnector;
-import io.usher.node.gateway.portal.rdp.RelayException;
-import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.oidc.OidcClient;
@@ -28,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
@@ -57,9 +56,16 @@ public final class Portal implements AutoCloseable {
     private final Path socket;
     private final Optional<Directory> directory;
     private final BrowserRules rules;
+    private final PortalConfig.RdpFiles rdpFiles;
 
-    private Portal(Vertx vertx, Path socket, Optional<Directory> directory, BrowserRules rules) {
+    private Portal(
+            Vertx vertx,
+            Path socket,
+            Optional<Directory> directory,
+            BrowserRules rules,
+            PortalConfig.RdpFiles rdpFiles) {
         this.rules = rules;
+        this.rdpFiles = rdpFiles;
         this.vertx = vertx;
         this.socket = socket;
         this.directory = directory;
@@ -89,7 +95,7 @@ public final class Portal implements AutoCloseable {
                 .setEventLoopPoolSize(threads)
                 .setPreferNativeTransport(true)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-        Portal portal = new Portal(vertx, socket, directory, rules);
+        Portal portal = new Portal(vertx, socket, directory, rules, config.rdpFiles());
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
         Router router = portal.routes(new Catalog(brokers, gateway), brokers, passwords, provider, registry);
@@ -135,8 +141,7 @@ public final class Portal implements AutoCloseable {
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
         Router router = Router.router(vertx);
-        TunnelAdmission tokens =
-                (token, client) -> Future.failedFuture(new RelayException("unauthenticated", "unknown token"));
+        FileTokens tokens = new FileTokens(new Assigner(brokers, catalog.gateway()), InstantSource.system());
         new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
         router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES));
@@ -148,7 +153,7 @@ public final class Portal implements AutoCloseable {
                         attempts)
                 .addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
-        new LaunchRoutes(brokers, cookies, catalog).addTo(router);
+        new LaunchRoutes(brokers, cookies, catalog, new RdpDownloads(rdpFiles, tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.get("/api/desktop")
                 .handler(new DesktopRoute(brokers, cookies, new HostConnector(vertx), replies, metrics));

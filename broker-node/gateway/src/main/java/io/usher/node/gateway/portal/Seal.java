@@ -31,6 +31,7 @@ final class Seal {
         CREDENTIAL,
         LAUNCH,
         QUEUE_ENTRY,
+        RDP_FILE,
         SHADOW
     }
 

@@ -10,6 +10,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
+import io.usher.node.files.RdpFile;
+import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
@@ -48,7 +50,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,6 +79,9 @@ final class FakeSite implements AutoCloseable {
     final Map<String, String> credentials = new ConcurrentHashMap<>();
 
     final AtomicBoolean areChecksDue = new AtomicBoolean();
+    /** Whether it finds a sign-in by the hash of its token; brokers below feature level 4 do not. */
+    final AtomicBoolean findsHashes = new AtomicBoolean(true);
+
     final AtomicBoolean areAgentsAway = new AtomicBoolean();
     /** Whether it counts attempts; brokers of earlier releases do not. */
     final AtomicBoolean countsAttempts = new AtomicBoolean();
@@ -151,7 +155,14 @@ final class FakeSite implements AutoCloseable {
                     .build();
         });
         serve(SignInServiceGrpc.getGetSignInMethod(), request -> {
-            SignIn signIn = Optional.ofNullable(signIns.get(request.getToken()))
+            if (request.getToken().isEmpty() && !findsHashes.get()) {
+                throw Status.INVALID_ARGUMENT.asRuntimeException();
+            }
+            SignIn signIn = signIns.entrySet().stream()
+                    .filter(known -> known.getKey().equals(request.getToken())
+                            || SignInToken.sha256(known.getKey()).equals(request.getTokenSha256()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
                     .orElseThrow(Status.NOT_FOUND::asRuntimeException);
             reads.add(request);
             boolean isDue =
@@ -203,6 +214,12 @@ final class FakeSite implements AutoCloseable {
                             .setSession("sessions/s-1-0")
                             .setFence("7")
                             .setEndpoint(host)
+                            .setHost("hosts/h1")
+                            .setRdpFile(new RdpFile()
+                                    .set("full address", host)
+                                    .set("username", request.getUser())
+                                    .set("loadbalanceinfo", TICKET)
+                                    .text())
                             .setTicket(TICKET))
                     .build();
         });

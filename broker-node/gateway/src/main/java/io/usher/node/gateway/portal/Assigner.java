@@ -1,0 +1,46 @@
+package io.usher.node.gateway.portal;
+
+import io.usher.client.SiteClient;
+import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.GetAccountGroupsRequest;
+import io.usher.proto.v1.GetAccountGroupsResponse;
+import io.usher.proto.v1.LogonServiceGrpc;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Asks the brokers for the session of a person who is signed in. Thread-safe.
+ *
+ * @param gateway name of this gateway, for filtering rules
+ */
+record Assigner(SiteClient brokers, String gateway) {
+
+    /** Adds to a request who asks, and from where, and sends it. */
+    CompletionStage<AssignSessionResponse> assign(
+            Visitor visitor, InetAddress client, AssignSessionRequest.Builder request) {
+        return groups(visitor, request.getResource())
+                .thenCompose(groups -> brokers.assign(request.setUser(visitor.user())
+                        .setSignInToken(visitor.token())
+                        .addAllGroups(groups)
+                        .setClientAddress(client.getHostAddress())
+                        .setGateway(gateway)
+                        .build()));
+    }
+
+    /** The groups that a host has reported may not count in other pools. */
+    private CompletionStage<List<String>> groups(Visitor visitor, String resource) {
+        if (visitor.signIn().getHost().isEmpty()) {
+            return CompletableFuture.completedFuture(visitor.signIn().getGroupsList());
+        }
+        GetAccountGroupsRequest request = GetAccountGroupsRequest.newBuilder()
+                .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
+                .setResource(resource)
+                .build();
+        return brokers.callAsync(LogonServiceGrpc.getGetAccountGroupsMethod(), request)
+                .thenApply(GetAccountGroupsResponse::getGroupsList);
+    }
+}
