@@ -15,6 +15,7 @@ import io.usher.core.event.SignInChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.authority.RenewedKey;
 import io.usher.core.model.authority.Rotation;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SignInFactor;
 import io.usher.core.model.factor.UserFactors;
 import io.usher.core.model.gateway.Gateway;
@@ -31,6 +32,7 @@ import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
+import io.usher.core.state.Limits;
 import io.usher.core.state.SecurityImage;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.factor.FactorImage;
@@ -80,6 +82,8 @@ abstract class NaiveSecurity implements EventHandler {
         rotation = image.rotation().latest();
         renewed = new ArrayList<>(image.rotation().renewed());
     }
+
+    abstract FeatureLevel level();
 
     /** Takes the entry over that the step left, if it left one: what is in it has its own invariant. */
     void takeAudit(Step step, StateImage after) {
@@ -135,7 +139,8 @@ abstract class NaiveSecurity implements EventHandler {
     public void handle(Event.CertificatesRevoked event) {
         RevokedHolder holder = event.holder();
         long over = holder.until().epochMillis() - Duration.ofDays(91).toMillis();
-        revoked.removeIf(other -> other.until().epochMillis() <= over
+        boolean forgets = level().value() < 4 || revoked.size() >= Limits.REVOKED_HOLDERS / 2;
+        revoked.removeIf(other -> (forgets && other.until().epochMillis() <= over)
                 || (other.name() + " " + other.unit()).equals(holder.name() + " " + holder.unit()));
         revoked.add(holder);
     }

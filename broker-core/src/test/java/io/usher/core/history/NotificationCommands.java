@@ -37,9 +37,12 @@ final class NotificationCommands {
     }
 
     private NotificationCondition condition() {
+        NotificationMeasure measure = chance.oneOf(List.of(NotificationMeasure.values()));
         return new NotificationCondition(
-                chance.oneOf(List.of(NotificationMeasure.values())),
-                chance.percent(50) ? Optional.empty() : Optional.of(chance.oneOf(Names.USED_POOLS)),
+                measure,
+                chance.percent(50) || measure.countsGateways()
+                        ? Optional.empty()
+                        : Optional.of(chance.oneOf(Names.USED_POOLS)),
                 chance.between(0, 3),
                 Duration.ofSeconds(chance.between(0, 10)));
     }

@@ -67,6 +67,12 @@ final class NotificationsAreSentOnce implements Invariant {
     }
 
     private static int measure(StateImage image, NotificationCondition condition) {
+        if (condition.measure().countsGateways()) {
+            // Those of histories have no certificates.
+            return (int) image.security().gateways().stream()
+                    .filter(gateway -> condition.measure() == NotificationMeasure.DOWN_GATEWAYS && !gateway.isUp())
+                    .count();
+        }
         List<Host> hosts = image.hosts().stream()
                 .filter(host -> condition.pool().map(host.pool()::equals).orElse(true))
                 .toList();
