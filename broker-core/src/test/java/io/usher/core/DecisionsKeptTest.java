@@ -17,7 +17,11 @@ import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
+import io.usher.core.model.session.Decision;
+import io.usher.core.model.session.DecisionRule;
 import io.usher.core.state.Limits;
+import io.usher.core.transcript.Stage;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,38 @@ class DecisionsKeptTest {
         assertThat(broker.view().decision(new LogPosition(first, 0))).isEmpty();
         assertThat(broker.view().decision(new LogPosition(first + 1, 0))).isPresent();
         assertThat(broker.view().decision(new LogPosition(last, 0))).isPresent();
+    }
+
+    @Test
+    void reconnectsDisplaceOtherDecisionsOnlyBelowTheFourthLevel() {
+        Stage stage = Stage.empty();
+        stage.tell("FoundSite id=main featureLevel=3");
+        stage.tell("CreatePool id=desks");
+        stage.tell("RegisterHost id=h1 pool=desks agentInstance=first endpoint=h1:3389");
+        stage.tell("CreateResource id=office pools=[desks]");
+        reconnect(stage, "anna", Limits.DECISIONS);
+        assertThat(stage.view().decisions()).hasSize(Limits.DECISIONS).noneMatch(DecisionsKeptTest::isPlacement);
+
+        stage.tell("RaiseFeatureLevel level=4");
+        reconnect(stage, "bert", Limits.DECISIONS + 1);
+
+        List<Decision> kept = List.copyOf(stage.view().decisions());
+        assertThat(kept).hasSize(Limits.DECISIONS + 1).isSortedAccordingTo(Comparator.comparing(Decision::position));
+        assertThat(kept.get(0)).matches(DecisionsKeptTest::isPlacement);
+        assertThat(stage.view().decision(kept.get(0).position())).contains(kept.get(0));
+        assertThat(stage.view().decision(kept.get(1).position())).contains(kept.get(1));
+        assertThat(Broker.restore(stage.image()).image().decisions()).isEqualTo(kept);
+    }
+
+    /** A new session, and so many reconnects. */
+    private static void reconnect(Stage stage, String user, int times) {
+        for (int i = 0; i <= times; i++) {
+            stage.tell("AssignSession user=" + user + " resource=office");
+        }
+    }
+
+    private static boolean isPlacement(Decision decision) {
+        return decision.rule() == DecisionRule.PLACED;
     }
 
     private void apply(long index, Command command) {

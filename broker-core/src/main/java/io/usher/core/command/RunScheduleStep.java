@@ -10,7 +10,7 @@ import io.usher.core.model.schedule.ScheduleId;
  *
  * @param created which schedule of that id is meant
  * @param occurrence when the occurrence starts
- * @param step index of the step, from 0
+ * @param step index of the step, from 0; the number of steps ends the wait for a batch of a rolling schedule
  */
 public record RunScheduleStep(ScheduleId id, LogPosition created, LogTime occurrence, int step) implements Command {
 

@@ -129,8 +129,7 @@ final class ActionDecider {
 
     /** A lost host cannot receive the order, and a second order is not given. */
     boolean mayReboot(Host host) {
-        return host.isUp()
-                && view.pendingActionsOn(host.id()).stream().noneMatch(action -> action.kind() == ActionKind.REBOOT);
+        return host.isUp() && !view.isToReboot(host.id());
     }
 
     /** All sessions that may match: at least those that one of the filters admits. */

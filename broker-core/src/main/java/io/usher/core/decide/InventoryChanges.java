@@ -6,6 +6,7 @@ import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.InventoryEntry;
@@ -32,12 +33,14 @@ final class InventoryChanges {
     private final CommandContext context;
     private final Host host;
     private final NameForm names;
+    private final FeatureLevel level;
     private final HelperReports reports;
 
     InventoryChanges(BrokerView view, CommandContext context, Host host) {
         this.context = context;
         this.host = host;
         this.names = view.names();
+        this.level = view.featureLevel();
         this.reports = new HelperReports(view, context, host);
     }
 
@@ -51,7 +54,7 @@ final class InventoryChanges {
         }
         SessionState seen = entry.state().state();
         SessionStatus status = session.status()
-                .in(seen, context.now())
+                .reported(seen, context.now(), level)
                 .unusedSince(unusedSince(session.status(), entry))
                 .confirmedAt(context.position())
                 .withHostKey(entry.key());

@@ -129,8 +129,9 @@ final class TicketDecider {
     }
 
     private Ruling arrive(RedeemTicket command, Session session) {
-        SessionStatus status =
-                session.status().in(SessionState.ACTIVE, context.now()).confirmedAt(context.position());
+        SessionStatus status = session.status()
+                .reported(SessionState.ACTIVE, context.now(), view.featureLevel())
+                .confirmedAt(context.position());
         Grant grant = session.grant();
         Grant used = grant.earlier(command.fence()).map(grant::used).orElseGet(grant::used);
         Session arrived = session.with(status, context.position()).with(used, context.position());

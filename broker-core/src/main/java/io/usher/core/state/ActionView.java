@@ -3,6 +3,7 @@ package io.usher.core.state;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.ActionId;
+import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.session.SessionId;
 import java.util.Collection;
@@ -33,6 +34,11 @@ public interface ActionView {
     /** Live view of the pending actions of a host and of its sessions. */
     default Collection<Action> pendingActionsOn(HostId host) {
         return stored().actions.pendingOn(host);
+    }
+
+    /** Whether the host has an order to restart. */
+    default boolean isToReboot(HostId host) {
+        return pendingActionsOn(host).stream().anyMatch(action -> action.kind() == ActionKind.REBOOT);
     }
 
     /** Pending actions of a session. */

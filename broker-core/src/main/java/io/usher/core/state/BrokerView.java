@@ -25,6 +25,7 @@ import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
+import io.usher.core.model.schedule.ScheduleBatch;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
@@ -184,7 +185,7 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return stored().decisions.find(position);
     }
 
-    /** Live view of the latest decisions, in order of position. */
+    /** The latest decisions, in order of position. */
     default Collection<Decision> decisions() {
         return stored().decisions.all();
     }
@@ -237,4 +238,28 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
 
     /** A consistent copy of the whole state, which may be kept: one pass over the tables, nothing encoded. */
     StateImage image();
+
+    /** The hosts of a batch that are still in the pool. */
+    default List<Host> hostsOf(PoolId pool, ScheduleBatch batch) {
+        return batch.hosts().stream()
+                .flatMap(id -> host(id).stream())
+                .filter(host -> host.pool().equals(pool))
+                .toList();
+    }
+
+    /** The hosts of a rolling schedule's batch that have not come back. */
+    default List<HostId> awaitedHosts(Schedule schedule) {
+        return schedule.progress().batch().stream()
+                .flatMap(batch -> hostsOf(schedule.settings().pool(), batch).stream())
+                .filter(host -> !schedule.isBack(host) || isToReboot(host.id()))
+                .map(Host::id)
+                .toList();
+    }
+
+    /** Whether a schedule that awaits a batch has nothing more to wait for. */
+    default boolean isBatchOver(Schedule schedule, LogTime time) {
+        return schedule.progress().batch().filter(ScheduleBatch::interrupted).isPresent()
+                || !schedule.batchDeadline().isAfter(time)
+                || awaitedHosts(schedule).isEmpty();
+    }
 }

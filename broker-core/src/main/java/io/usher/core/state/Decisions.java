@@ -1,28 +1,37 @@
 package io.usher.core.state;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.session.Decision;
+import io.usher.core.model.session.DecisionRule;
 import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The latest decisions. */
+/** The latest decisions. Every resize of a browser tab is a reconnect, so those are counted apart. */
 final class Decisions {
 
     // In order of position, which is that of writing. One is written with every assignment and hardly any is read: an
     // index would cost more than it saves.
-    private final Deque<Decision> latest = new ArrayDeque<>();
+    private final Deque<Decision> reconnects = new ArrayDeque<>();
+    private final Deque<Decision> others = new ArrayDeque<>();
     private final int max;
 
-    /** @param max how many are kept */
+    /** @param max how many of each kind are kept; below feature level 4, of both together */
     Decisions(int max) {
         this.max = max;
     }
 
     Optional<Decision> find(LogPosition position) {
-        for (Iterator<Decision> newestFirst = latest.descendingIterator(); newestFirst.hasNext(); ) {
+        return find(others, position).or(() -> find(reconnects, position));
+    }
+
+    private static Optional<Decision> find(Deque<Decision> kind, LogPosition position) {
+        for (Iterator<Decision> newestFirst = kind.descendingIterator(); newestFirst.hasNext(); ) {
             Decision decision = newestFirst.next();
             int order = decision.position().compareTo(position);
             if (order <= 0) {
@@ -33,15 +42,24 @@ final class Decisions {
     }
 
     /** In order of position. */
-    Collection<Decision> all() {
-        return latest;
+    List<Decision> all() {
+        return Stream.concat(others.stream(), reconnects.stream())
+                .sorted(Comparator.comparing(Decision::position))
+                .toList();
     }
 
     /** Adds a decision that is later than all others, and drops the oldest beyond the bound. */
-    void put(Decision decision) {
-        latest.add(decision);
-        if (latest.size() > max) {
-            latest.remove();
+    void put(Decision decision, FeatureLevel level) {
+        boolean isReconnect =
+                decision.rule() == DecisionRule.RECONNECTED || decision.rule() == DecisionRule.EXISTING_SESSION;
+        Deque<Decision> kind = isReconnect ? reconnects : others;
+        kind.add(decision);
+        if (kind.size() > max) {
+            kind.remove();
+        } else if (!level.covers(FeatureLevel.QUIET_RECONNECTS) && others.size() + reconnects.size() > max) {
+            boolean isOtherOlder =
+                    others.element().position().compareTo(reconnects.element().position()) < 0;
+            (isOtherOlder ? others : reconnects).remove();
         }
     }
 }

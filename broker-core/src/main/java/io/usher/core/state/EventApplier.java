@@ -387,6 +387,6 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(DecisionRecorded event) {
-        state.decisions.put(event.decision());
+        state.decisions.put(event.decision(), state.featureLevel());
     }
 }

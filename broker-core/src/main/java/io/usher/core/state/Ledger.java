@@ -48,7 +48,7 @@ public final class Ledger {
         state.notifications.restore(image.notifications());
         image.waiting().entries().forEach(entry -> state.waiting.put(entry, state.poolsOf(entry.resource())));
         state.waiting.restore(image.waiting().ended());
-        image.decisions().forEach(state.decisions::put);
+        image.decisions().forEach(decision -> state.decisions.put(decision, state.featureLevel()));
         state.answers.restore(image.answers(), image.answersDroppedEarly());
         image.usage().forEach(state.usage::restore);
         image.pools().forEach(pool -> ledger.applier.recount(pool.id()));

@@ -90,7 +90,7 @@ public final class Limits {
     public static final int NOTIFICATION_RULES = 100;
     /** Notifications kept: enough for a receiver that was down, and for days of a site with problems. */
     public static final int NOTIFICATIONS = 1_000;
-    /** Decisions kept for explanation. */
+    /** Decisions kept for explanation; from feature level 4 on, as many reconnects besides. */
     public static final int DECISIONS = 4_096;
     /** Answers kept for retries; about 200 bytes each. */
     public static final int ANSWERS = 500_000;

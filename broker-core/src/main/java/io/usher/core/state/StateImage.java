@@ -165,7 +165,7 @@ public record StateImage(
                 List.copyOf(state.advice),
                 List.copyOf(state.schedules.values()),
                 state.waiting.image(),
-                List.copyOf(state.decisions.all()),
+                state.decisions.all(),
                 state.answers.image(),
                 state.answers.droppedEarly(),
                 state.notifications.image(),

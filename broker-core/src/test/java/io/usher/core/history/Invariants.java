@@ -23,6 +23,7 @@ final class Invariants {
                 new EnoughHostsStayOpen(),
                 new FailedLogonsAreCounted(),
                 new StepsAreDoneOnce(),
+                new BatchesTakeTurns(),
                 new QueueIsFair(),
                 new OneBrokerLeads(),
                 new AnAdministratorRemains(),

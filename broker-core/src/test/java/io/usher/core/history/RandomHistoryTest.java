@@ -15,6 +15,8 @@ import io.usher.core.transcript.StepText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -54,6 +56,26 @@ class RandomHistoryTest {
         long first = Long.getLong("usher.seed", new Random().nextLong());
         System.out.println("Histories at level 4 from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
+    }
+
+    /** Other histories seldom get to a second batch. */
+    @Test
+    void everythingHoldsWhileSchedulesRoll() {
+        Stage founded = Stage.empty();
+        founded.tell("FoundSite id=main featureLevel=4");
+        SortedSet<Integer> batches = new TreeSet<>();
+        LongStream.rangeClosed(1, 3).forEach(seed -> {
+            HistoryGenerator normal = new HistoryGenerator(seed);
+            ScheduleCommands schedules = new ScheduleCommands(new Chance(-seed));
+            Function<BrokerView, Step> generator = view -> {
+                view.schedules()
+                        .forEach(schedule ->
+                                schedule.progress().batch().ifPresent(batch -> batches.add(batch.number())));
+                return schedules.oftenInstead(normal.next(view), view);
+            };
+            failureOf(founded.image(), generator, 400, Invariants::all).ifPresent(Assertions::fail);
+        });
+        assertThat(batches).contains(2);
     }
 
     @Test

@@ -7,12 +7,14 @@ import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.UpdateSchedule;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleAction;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.core.model.schedule.ScheduleStep;
 import io.usher.core.state.BrokerView;
+import io.usher.core.transcript.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,10 +46,22 @@ final class ScheduleCommands {
                 recurs ? "0 2 * * *" : "",
                 "UTC",
                 steps,
-                chance.percent(30));
+                chance.percent(30),
+                chance.percent(view.featureLevel().covers(FeatureLevel.ROLLING_SCHEDULES) ? 60 : 5)
+                        ? chance.between(1, 2)
+                        : 0);
         ScheduleId id = chance.oneOf(Names.SCHEDULES);
         Optional<LogPosition> etag = view.schedule(id).map(Schedule::created).filter(found -> chance.percent(50));
         return chance.percent(70) ? new CreateSchedule(id, settings) : new UpdateSchedule(id, etag, settings);
+    }
+
+    /** The step, or one about schedules in its place, once the site has hosts. */
+    Step oftenInstead(Step step, BrokerView view) {
+        if (view.resources().isEmpty() || chance.percent(60)) {
+            return step;
+        }
+        return new Step(
+                step.position(), step.proposed(), Optional.empty(), chance.percent(15) ? create(view) : run(view));
     }
 
     Command delete() {

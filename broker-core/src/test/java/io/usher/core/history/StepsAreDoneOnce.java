@@ -6,7 +6,9 @@ import io.usher.core.command.RunScheduleStep;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.ScheduleChanged;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.schedule.Schedule;
+import io.usher.core.model.schedule.ScheduleBatch;
 import io.usher.core.model.schedule.ScheduleProgress;
 import io.usher.core.model.schedule.ScheduleStep;
 import java.util.TreeMap;
@@ -24,10 +26,16 @@ final class StepsAreDoneOnce implements Invariant {
         }
         for (ScheduleChanged event : t.events(ScheduleChanged.class)) {
             Schedule schedule = event.schedule();
+            if (command.step() == schedule.settings().steps().size()) {
+                // The end of a batch: see BatchesTakeTurns.
+                continue;
+            }
+            int batch = schedule.progress().batch().map(ScheduleBatch::number).orElse(0);
+            LogTime start = batch > 1 ? schedule.progress().start() : command.occurrence();
             ScheduleStep step = schedule.settings().steps().get(command.step());
-            assertThat(command.occurrence().plus(step.offset()))
+            assertThat(start.plus(step.offset()))
                     .isLessThanOrEqualTo(t.outcome().time());
-            String name = command.occurrence() + " " + command.step();
+            String name = command.occurrence() + " " + batch + " " + command.step();
             assertThat(done.computeIfAbsent(command.created(), id -> new TreeSet<>())
                             .add(name))
                     .as("first run of %s of %s", name, schedule.id())

@@ -60,6 +60,7 @@ import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.digest.StateDigest;
+import io.usher.core.transcript.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -237,6 +238,29 @@ class NewSiteTest {
                 .extracting(Schedule::progress)
                 .containsExactly(
                         ScheduleProgress.NONE, new ScheduleProgress(NOW, 3, false), new ScheduleProgress(NOW, 1, true));
+    }
+
+    @Test
+    void opensTheBatchOfARollingScheduleAndTakesNoOther() {
+        Stage stage = Stage.empty();
+        stage.tell("FoundSite id=main featureLevel=4");
+        stage.tell("CreatePool id=desks");
+        stage.tell("RegisterHost id=h1 pool=desks agentInstance=first endpoint=h1:3389");
+        stage.tell("RegisterHost id=h2 pool=desks agentInstance=first endpoint=h2:3389");
+        stage.tell("CreateSchedule id=patch pool=desks recurrence=* zone=UTC batchSize=1"
+                + " steps=[{offset=0s action=DRAIN} {offset=0s action=LOG_OFF} {offset=0s action=ENABLE}]");
+        stage.tell("+1s RunScheduleStep id=patch created=5-0 occurrence=1s step=0");
+        broker = Broker.restore(stage.image());
+        now = broker.view().now();
+        ScheduleId id = new ScheduleId("patch");
+
+        beginAnew();
+        apply("enable", new RunScheduleStep(id, new LogPosition(5, 0), now, 2));
+        apply("go-on", new RunScheduleStep(id, new LogPosition(5, 0), now, 3));
+
+        assertThat(broker.view().hosts()).allMatch(host -> host.settings().logonControl() == LogonControl.ENABLED);
+        assertThat(broker.view().schedule(id).orElseThrow().progress().givenUp())
+                .isTrue();
     }
 
     /** Begins what has more than one step. */

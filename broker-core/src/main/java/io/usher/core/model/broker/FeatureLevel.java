@@ -26,6 +26,12 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Security settings, and the rules and records that depend on them. */
     public static final FeatureLevel SECURITY = new FeatureLevel(4);
 
+    /** Schedules that take a few hosts at a time. */
+    public static final FeatureLevel ROLLING_SCHEDULES = new FeatureLevel(4);
+
+    /** Reconnects neither reset how long a session has been active, nor displace other decisions. */
+    public static final FeatureLevel QUIET_RECONNECTS = new FeatureLevel(4);
+
     /** To be raised with the first change that a released version could not execute. */
     private static final int HIGHEST = 4;
 

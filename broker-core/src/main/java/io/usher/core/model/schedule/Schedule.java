@@ -2,7 +2,10 @@ package io.usher.core.model.schedule;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.ActionOrder;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.security.Former;
+import java.util.List;
 
 /**
  * Maintenance of a pool, once or recurring.
@@ -15,11 +18,32 @@ public record Schedule(
         ScheduleId id, ScheduleSettings settings, LogPosition created, LogTime begins, ScheduleProgress progress)
         implements Former {
 
-    /** Whether an occurrence has begun and has steps left. */
+    /** Whether an occurrence has begun and has steps or batches left. */
     public boolean isUnderWay() {
         return !progress.occurrence().equals(LogTime.ZERO)
                 && !progress.givenUp()
-                && progress.stepsDone() < settings.steps().size();
+                && (progress.stepsDone() < settings.steps().size()
+                        || progress.batch().isPresent());
+    }
+
+    /** Whether a batch has had all steps, and its hosts have to come back before the occurrence goes on. */
+    public boolean isAwaitingBatch() {
+        return isUnderWay() && progress.stepsDone() == settings.steps().size();
+    }
+
+    /** Until when the hosts of a batch may come back: they have as long as a restart may take. */
+    public LogTime batchDeadline() {
+        ScheduleStep last = settings.steps().get(settings.steps().size() - 1);
+        return progress.start().plus(last.offset()).plus(ActionOrder.REBOOT_TIMEOUT);
+    }
+
+    /** Whether a host of the batch is up, and has registered anew if a step restarts it. */
+    public boolean isBack(Host host) {
+        return host.isUp()
+                && settings.steps().stream()
+                        .filter(step -> step.action() == ScheduleAction.REBOOT)
+                        .allMatch(step ->
+                                host.status().since().isAfter(progress.start().plus(step.offset())));
     }
 
     public Schedule with(ScheduleProgress newProgress) {
@@ -33,9 +57,9 @@ public record Schedule(
         }
         for (int step = settings.steps().size() - 1; step >= progress.stepsDone(); step--) {
             if (settings.steps().get(step).action() == ScheduleAction.ENABLE) {
-                return with(progress.upTo(step, false));
+                return with(progress.upTo(step, false).interrupted());
             }
         }
-        return with(progress.upTo(progress.stepsDone(), true));
+        return with(progress.aborted(List.of()));
     }
 }

@@ -1,5 +1,6 @@
 package io.usher.core.model.schedule;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param steps in order of offset, 1 to 16
  * @param belowMinimum whether fewer hosts may stay open than the pool's policy requires; otherwise such a step is given
  *     up
+ * @param batchSize how many hosts go through the steps at a time, up to 100; 0 for the whole pool
  */
 public record ScheduleSettings(
         PoolId pool,
@@ -26,7 +28,8 @@ public record ScheduleSettings(
         String recurrence,
         String zone,
         List<ScheduleStep> steps,
-        boolean belowMinimum) {
+        boolean belowMinimum,
+        @AddedLater(level = 4) int batchSize) {
 
     private static final int MAX_RECURRENCE = 128;
     private static final int MAX_ZONE = 64;
@@ -38,6 +41,7 @@ public record ScheduleSettings(
         if (once.isPresent() != recurrence.isEmpty()) {
             throw new IllegalArgumentException("a schedule needs either a start time or a recurrence, not both");
         }
+        requireBatchSize(batchSize);
         steps = List.copyOf(steps);
         Range.require("number of steps", steps.size(), 1, MAX_STEPS);
         for (int i = 1; i < steps.size(); i++) {
@@ -47,9 +51,35 @@ public record ScheduleSettings(
         }
     }
 
+    /** Settings for the whole pool at once. */
+    public ScheduleSettings(
+            PoolId pool,
+            Optional<LogTime> once,
+            String recurrence,
+            String zone,
+            List<ScheduleStep> steps,
+            boolean belowMinimum) {
+        this(pool, once, recurrence, zone, steps, belowMinimum, 0);
+    }
+
+    /** Throws {@link IllegalArgumentException} when the value is outside its range. */
+    public static void requireBatchSize(int batchSize) {
+        Range.require("batch size", batchSize, 0, ScheduleBatch.MAX_HOSTS);
+    }
+
+    /** Whether it takes a few hosts at a time. */
+    public boolean isRolling() {
+        return batchSize > 0;
+    }
+
+    /** Whether it closes hosts, and may do so only while the pool keeps its minimum of open ones. */
+    public boolean isBoundByMinimum() {
+        return !belowMinimum && steps.stream().anyMatch(ScheduleStep::closes);
+    }
+
     /** Whether it would close all hosts of a pool with this minimum of open ones. */
     public boolean closesMoreThanAllowed(int minOpenHosts) {
-        return minOpenHosts > 0 && !belowMinimum && steps.stream().anyMatch(ScheduleStep::closes);
+        return minOpenHosts > 0 && !isRolling() && isBoundByMinimum();
     }
 
     /** Whether it closes hosts that no step of it opens again; a recurring one may do so at its next start. */
@@ -68,6 +98,9 @@ public record ScheduleSettings(
 
     /** The feature level that a site must have for it: earlier releases cannot parse a certain weekday of a month. */
     public FeatureLevel needs() {
+        if (isRolling()) {
+            return FeatureLevel.ROLLING_SCHEDULES;
+        }
         return recurrence.contains("#") ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

@@ -1,8 +1,11 @@
 package io.usher.core.model.session;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -14,6 +17,7 @@ import java.util.Optional;
  * @param action pending order to the host
  * @param endReason present exactly when the state is ENDED
  * @param unusedSince since when no application is open in it, where its host can tell
+ * @param activeSince of a disconnected session: since when it had been active before
  */
 public record SessionStatus(
         SessionState state,
@@ -22,10 +26,16 @@ public record SessionStatus(
         Optional<LogPosition> confirmed,
         Optional<SessionAction> action,
         Optional<EndReason> endReason,
-        Optional<LogTime> unusedSince) {
+        Optional<LogTime> unusedSince,
+        @AddedLater(level = 4) Optional<LogTime> activeSince) {
 
     /** Longest name that a host may give a session, in characters. */
     public static final int MAX_HOST_KEY = 128;
+
+    /**
+     * The longest disconnect after which a session counts as active all along, as when a tab is resized or reloaded.
+     */
+    private static final Duration BRIEF_DISCONNECT = Duration.ofSeconds(30);
 
     public SessionStatus {
         hostKey.ifPresent(key -> Identifier.requireText("host's key of a session", key, MAX_HOST_KEY));
@@ -42,6 +52,7 @@ public record SessionStatus(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -50,13 +61,29 @@ public record SessionStatus(
      * applications are open in it.
      */
     public SessionStatus in(SessionState next, LogTime now) {
+        return next == state ? in(next, since, activeSince) : in(next, now, Optional.empty());
+    }
+
+    /** The same for a state that the host reports: a brief disconnect does not interrupt the time of being active. */
+    public SessionStatus reported(SessionState next, LogTime now, FeatureLevel level) {
+        if (state == SessionState.ACTIVE
+                && next == SessionState.DISCONNECTED
+                && level.covers(FeatureLevel.QUIET_RECONNECTS)) {
+            return in(next, now, Optional.of(since));
+        }
+        boolean resumes =
+                next == SessionState.ACTIVE && activeSince.isPresent() && !now.isAfter(since.plus(BRIEF_DISCONNECT));
+        return resumes ? in(next, activeSince.get(), Optional.empty()) : in(next, now);
+    }
+
+    private SessionStatus in(SessionState next, LogTime newSince, Optional<LogTime> newActiveSince) {
         return new SessionStatus(
-                next, next == state ? since : now, hostKey, confirmed, action, Optional.empty(), Optional.empty());
+                next, newSince, hostKey, confirmed, action, Optional.empty(), Optional.empty(), newActiveSince);
     }
 
     /** Records the host's report whether applications are open in it. */
     public SessionStatus unusedSince(Optional<LogTime> time) {
-        return new SessionStatus(state, since, hostKey, confirmed, action, endReason, time);
+        return new SessionStatus(state, since, hostKey, confirmed, action, endReason, time, activeSince);
     }
 
     /**
@@ -72,15 +99,24 @@ public record SessionStatus(
 
     public SessionStatus ended(EndReason reason, LogTime now) {
         return new SessionStatus(
-                SessionState.ENDED, now, hostKey, confirmed, Optional.empty(), Optional.of(reason), Optional.empty());
+                SessionState.ENDED,
+                now,
+                hostKey,
+                confirmed,
+                Optional.empty(),
+                Optional.of(reason),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public SessionStatus withAction(SessionAction newAction) {
-        return new SessionStatus(state, since, hostKey, confirmed, Optional.of(newAction), endReason, unusedSince);
+        return new SessionStatus(
+                state, since, hostKey, confirmed, Optional.of(newAction), endReason, unusedSince, activeSince);
     }
 
     public SessionStatus withoutAction() {
-        return new SessionStatus(state, since, hostKey, confirmed, Optional.empty(), endReason, unusedSince);
+        return new SessionStatus(
+                state, since, hostKey, confirmed, Optional.empty(), endReason, unusedSince, activeSince);
     }
 
     /** Its host could not end it: the timeouts of an unattended session begin anew. */
@@ -92,17 +128,20 @@ public record SessionStatus(
                 confirmed,
                 Optional.empty(),
                 endReason,
-                unusedSince.map(before -> now));
+                unusedSince.map(before -> now),
+                Optional.empty());
     }
 
     public SessionStatus withHostKey(String key) {
-        return new SessionStatus(state, since, Optional.of(key), confirmed, action, endReason, unusedSince);
+        return new SessionStatus(
+                state, since, Optional.of(key), confirmed, action, endReason, unusedSince, activeSince);
     }
 
     /** Records the host's confirmation of the arrival; only the first one is kept. */
     public SessionStatus confirmedAt(LogPosition position) {
         return confirmed.isPresent()
                 ? this
-                : new SessionStatus(state, since, hostKey, Optional.of(position), action, endReason, unusedSince);
+                : new SessionStatus(
+                        state, since, hostKey, Optional.of(position), action, endReason, unusedSince, activeSince);
     }
 }

@@ -12,6 +12,7 @@ import io.usher.core.command.UpdateSchedule;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
@@ -91,9 +92,12 @@ public final class ScheduleGrpc extends ScheduleServiceGrpc.ScheduleServiceImplB
     }
 
     private static ScheduleOutlook outlook(BrokerView view, PoolId pool) {
-        return new ScheduleOutlook(
-                view.now(),
-                view.pool(pool).map(found -> found.settings().minOpenHosts()).orElse(0));
+        int minimum =
+                view.pool(pool).map(found -> found.settings().minOpenHosts()).orElse(0);
+        long open = minimum == 0
+                ? 0
+                : view.hostsOf(pool).stream().filter(Host::isOpen).count();
+        return new ScheduleOutlook(view.now(), minimum, (int) open);
     }
 
     /** Refuses a schedule that may close no hosts: its users would be notified of a closure that does not happen. */
@@ -167,7 +171,7 @@ public final class ScheduleGrpc extends ScheduleServiceGrpc.ScheduleServiceImplB
         private final ScheduleId id;
         private final UpdateScheduleRequest request;
         /** The pool of the schedule, as last read from the state. */
-        private volatile ScheduleOutlook outlook = new ScheduleOutlook(LogTime.ZERO, 0);
+        private volatile ScheduleOutlook outlook = new ScheduleOutlook(LogTime.ZERO, 0, 0);
 
         ScheduleKind(ScheduleId id, UpdateScheduleRequest request) {
             this.id = id;

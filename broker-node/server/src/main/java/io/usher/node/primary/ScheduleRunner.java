@@ -5,6 +5,7 @@ import io.usher.core.command.RunScheduleStep;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.schedule.Schedule;
+import io.usher.core.model.schedule.ScheduleProgress;
 import io.usher.core.model.schedule.ScheduleStep;
 import io.usher.core.state.BrokerView;
 import io.usher.node.replication.Committed;
@@ -41,7 +42,9 @@ final class ScheduleRunner extends PeriodicDuty {
     /** The next step of each schedule that is due. Schedules are evaluated outside the lock of the state. */
     @Override
     Supplier<List<RunScheduleStep>> look(BrokerView view, LogTime now) {
-        List<Schedule> schedules = List.copyOf(view.schedules());
+        List<Schedule> schedules = view.schedules().stream()
+                .filter(schedule -> !schedule.isAwaitingBatch() || view.isBatchOver(schedule, now))
+                .toList();
         return () -> due(schedules, now);
     }
 
@@ -77,13 +80,20 @@ final class ScheduleRunner extends PeriodicDuty {
     }
 
     static Optional<RunScheduleStep> due(Schedule schedule, LogTime now) {
-        int step = schedule.isUnderWay() ? schedule.progress().stepsDone() : 0;
-        Optional<LogTime> occurrence =
-                schedule.isUnderWay() ? Optional.of(schedule.progress().occurrence()) : nextStart(schedule, now);
-        ScheduleStep next = schedule.settings().steps().get(step);
-        return occurrence
-                .filter(start -> !start.plus(next.offset()).isAfter(now))
-                .map(start -> new RunScheduleStep(schedule.id(), schedule.created(), start, step));
+        if (!schedule.isUnderWay()) {
+            return nextStart(schedule, now)
+                    .filter(start -> isDue(schedule, 0, start, now))
+                    .map(start -> new RunScheduleStep(schedule.id(), schedule.created(), start, 0));
+        }
+        ScheduleProgress progress = schedule.progress();
+        return schedule.isAwaitingBatch() || isDue(schedule, progress.stepsDone(), progress.start(), now)
+                ? Optional.of(new RunScheduleStep(
+                        schedule.id(), schedule.created(), progress.occurrence(), progress.stepsDone()))
+                : Optional.empty();
+    }
+
+    private static boolean isDue(Schedule schedule, int step, LogTime start, LogTime now) {
+        return !start.plus(schedule.settings().steps().get(step).offset()).isAfter(now);
     }
 
     private static Optional<LogTime> nextStart(Schedule schedule, LogTime now) {

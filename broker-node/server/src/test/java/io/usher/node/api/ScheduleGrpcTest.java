@@ -8,7 +8,11 @@ import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.Status.Code;
 import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.RegisterHost;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.pool.PoolId;
 import io.usher.proto.v1.CreateScheduleRequest;
 import io.usher.proto.v1.DeletePoolRequest;
 import io.usher.proto.v1.DeleteScheduleRequest;
@@ -20,6 +24,7 @@ import io.usher.proto.v1.Schedule.Action;
 import io.usher.proto.v1.Schedule.Step;
 import io.usher.proto.v1.UpdatePoolRequest;
 import io.usher.proto.v1.UpdateScheduleRequest;
+import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -258,6 +263,28 @@ class ScheduleGrpcTest {
         assertThat(Errors.of(() -> update(Schedule.newBuilder().setRecurrence("0 3 * * 0")))
                         .reason())
                 .isEqualTo("TOO_FEW_OPEN_HOSTS");
+    }
+
+    @Test
+    void aRollingScheduleNeedsTheFourthLevelAndNotTheWholePool() {
+        Schedule rolling = night().setBatchSize(2).build();
+        assertThat(Errors.of(() -> create("night", rolling)).reason()).isEqualTo("FEATURE_LEVEL_TOO_LOW");
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.ROLLING_SCHEDULES));
+        for (String host : List.of("r1", "r2")) {
+            api.broker.apply(new RegisterHost(
+                    new HostId(host), new PoolId("office"), "first", host + ":3389", HostSettings.DEFAULTS));
+        }
+        keepOpen(2);
+
+        assertThat(create("night", rolling).getWarningsList())
+                .singleElement()
+                .asString()
+                .startsWith("a batch of 2 would abort its run: 2 of the 3 open hosts of pool office have to stay open");
+        assertThat(update(Schedule.newBuilder().setBatchSize(1)).getWarningsList())
+                .isEmpty();
+        assertThat(Errors.of(() -> update(Schedule.newBuilder().setBatchSize(101)))
+                        .reason())
+                .isEqualTo("INVALID_FIELD");
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.usher.core.model.schedule.ScheduleAction;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.core.model.schedule.ScheduleStep;
+import io.usher.node.api.mapping.ScheduleOutlook;
 import io.usher.node.replication.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -79,6 +80,30 @@ class ScheduleRunnerTest {
                 .hasSize(24)
                 .doesNotHaveDuplicates()
                 .allMatch(start -> start.epochMillis() % 3_600_000 == 0);
+    }
+
+    @Test
+    void proposesNothingWhileABatchIsAwaited() {
+        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.ROLLING_SCHEDULES));
+        LogTime start = now().plus(Duration.ofMinutes(10));
+        List<ScheduleStep> reboot = List.of(new ScheduleStep(Duration.ZERO, ScheduleAction.REBOOT));
+        site.broker.apply(new CreateSchedule(
+                NIGHT, new ScheduleSettings(new PoolId("office"), Optional.of(start), "", "UTC", reboot, false, 1)));
+        site.elapse(Duration.ofMinutes(10));
+        runner.tick();
+
+        site.elapse(Duration.ofMinutes(30).minusMillis(1));
+        runner.tick();
+        assertThat(site.term.proposed()).containsExactly(step(start, 0));
+
+        site.elapse(Duration.ofMillis(1));
+        runner.tick();
+        runner.tick();
+        assertThat(site.term.proposed()).containsExactly(step(start, 0), step(start, 1));
+        assertThat(new ScheduleOutlook(now(), 0, 0).of(schedule()).getWarningsList())
+                .singleElement()
+                .asString()
+                .startsWith("its latest run was aborted after batch 1: h1 did not come back in time");
     }
 
     /** The next primary proposes what the one that died proposed in the same second. */

@@ -103,9 +103,17 @@ public final class ScheduleCommand extends CommandGroup {
                         + " Required for a new schedule. Actions: ${COMPLETION-CANDIDATES}.")
         private List<Schedule.Step> steps = List.of();
 
+        @Option(
+                names = "--batch-size",
+                paramLabel = "HOSTS",
+                description = "Run the steps on this many hosts at a time, up to 100. The next batch starts when these"
+                        + " hosts have come back. Default: 0, the whole pool at once.")
+        private Optional<Integer> batchSize = Optional.empty();
+
         Fields fill(Schedule.Builder schedule, Optional<Start> start, Instant now) {
             Fields fields = new Fields()
                     .set("pool", pool, schedule::setPool)
+                    .set("batch_size", batchSize, schedule::setBatchSize)
                     // With --at, it only defines the time of the start.
                     .set("time_zone", isOnce(start) ? Optional.empty() : timeZone, schedule::setTimeZone)
                     .set("steps", Optional.of(steps).filter(list -> !list.isEmpty()), schedule::addAllSteps);
@@ -177,6 +185,8 @@ public final class ScheduleCommand extends CommandGroup {
                 "  usher schedule create night --pool office --cron '0 2 * * 0' --time-zone Europe/Berlin"
                         + " --step '-10m=message:We close at two.' --step 0s=drain --step 1h=log-off --step 2h=reset"
                         + " --step 2h=reboot --step 3h=enable",
+                "  usher schedule create patch --pool office --cron '0 1 * * 0' --batch-size 2"
+                        + " --step 0s=drain-until-restart --step 15m=log-off --step 20m=reboot",
                 "  usher schedule create tonight --pool lab --at 22:00 --time-zone Europe/Berlin --step 0s=disable"
             })
     static final class Create extends ChangeCommand {
@@ -257,17 +267,18 @@ public final class ScheduleCommand extends CommandGroup {
         @Mixin
         private PartialUpdate update;
 
-        @Mixin
-        private ClosingOptions closing;
+        @Option(
+                names = "--allow-below-minimum",
+                arity = "0..1",
+                paramLabel = "BOOLEAN",
+                description = "Allow fewer open hosts than --min-open-hosts of the pool; false to withdraw that.")
+        private Optional<Boolean> belowMinimum = Optional.empty();
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             Schedule.Builder schedule = Schedule.newBuilder().setName(name);
             Fields fields = plan.fill(schedule, start(), now())
-                    .set(
-                            "allow_below_minimum",
-                            Optional.of(closing.belowMinimum()).filter(allowed -> allowed),
-                            schedule::setAllowBelowMinimum);
+                    .set("allow_below_minimum", belowMinimum, schedule::setAllowBelowMinimum);
             UpdateScheduleResponse response =
                     update.send(broker, ScheduleServiceGrpc.getUpdateScheduleMethod(), schedule, fields);
             printer.one(response, response.getSchedule(), ScheduleTable.view());

@@ -51,6 +51,10 @@ public final class ScheduleMapping {
                 () -> schedule.getStepsList().stream()
                         .map(ScheduleMapping::step)
                         .toList());
+        checks.check("schedule.batch_size", () -> {
+            ScheduleSettings.requireBatchSize(schedule.getBatchSize());
+            return schedule.getBatchSize();
+        });
         if (checks.passed()) {
             checks.check("schedule", () -> settings(schedule, pool.get(), once.get(), steps.get()));
         }
@@ -74,7 +78,13 @@ public final class ScheduleMapping {
     private static ScheduleSettings settings(
             io.usher.proto.v1.Schedule schedule, PoolId pool, Optional<LogTime> once, List<ScheduleStep> steps) {
         return new ScheduleSettings(
-                pool, once, schedule.getRecurrence(), schedule.getTimeZone(), steps, schedule.getAllowBelowMinimum());
+                pool,
+                once,
+                schedule.getRecurrence(),
+                schedule.getTimeZone(),
+                steps,
+                schedule.getAllowBelowMinimum(),
+                schedule.getBatchSize());
     }
 
     public static io.usher.proto.v1.Schedule toProto(Schedule schedule) {
@@ -85,6 +95,7 @@ public final class ScheduleMapping {
                 .setRecurrence(settings.recurrence())
                 .setTimeZone(settings.zone())
                 .setAllowBelowMinimum(settings.belowMinimum())
+                .setBatchSize(settings.batchSize())
                 .setStepsDone(schedule.progress().stepsDone())
                 .setGivenUp(schedule.progress().givenUp())
                 .setEtag(PoolMapping.etag(schedule.created()));
@@ -99,6 +110,10 @@ public final class ScheduleMapping {
         if (!schedule.progress().occurrence().equals(LogTime.ZERO)) {
             builder.setLatestStartTime(Times.of(schedule.progress().occurrence()));
         }
+        schedule.progress()
+                .batch()
+                .ifPresent(batch -> builder.setBatchNumber(batch.number())
+                        .addAllBatchHosts(batch.hosts().stream().map(Names::of).toList()));
         return builder.build();
     }
 }

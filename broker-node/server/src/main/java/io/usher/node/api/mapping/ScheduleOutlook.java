@@ -3,6 +3,9 @@ package io.usher.node.api.mapping;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.schedule.ScheduleBatch;
+import io.usher.core.model.schedule.ScheduleProgress;
 import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.node.primary.CronDayWarning;
 import io.usher.node.primary.Recurrence;
@@ -10,14 +13,16 @@ import io.usher.proto.v1.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Computes the next starts of a schedule, and the reasons that will keep it from working.
  *
  * @param now log time
  * @param minOpenHosts how many hosts of its pool have to stay open
+ * @param openHosts how many are open; counted only where there is a minimum
  */
-public record ScheduleOutlook(LogTime now, int minOpenHosts) {
+public record ScheduleOutlook(LogTime now, int minOpenHosts, int openHosts) {
 
     private static final int STARTS = 3;
     /** How late its first step may be. */
@@ -61,9 +66,15 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts) {
         List<String> found = new ArrayList<>();
         ScheduleSettings settings = schedule.settings();
         if (schedule.progress().givenUp()) {
-            found.add("its latest run was aborted after " + schedule.progress().stepsDone() + " of "
-                    + settings.steps().size()
-                    + " steps: too few hosts would have stayed open, or the site was restored from a backup");
+            found.add("its latest run was aborted "
+                    + abortion(schedule.progress(), settings.steps().size()));
+        }
+        boolean isBatchTooLarge =
+                settings.isRolling() && openHosts > 0 && openHosts - settings.batchSize() < minOpenHosts;
+        if (isBatchTooLarge && settings.isBoundByMinimum() && !schedule.isUnderWay()) {
+            found.add("a batch of " + settings.batchSize() + " would abort its run: " + minOpenHosts + " of the "
+                    + openHosts + " open hosts of pool " + settings.pool() + " have to stay open; use a smaller"
+                    + " --batch-size, or --allow-below-minimum");
         }
         if (settings.closesMoreThanAllowed(minOpenHosts)) {
             found.add("it does nothing: it would close all hosts of pool " + settings.pool() + ", where "
@@ -71,6 +82,22 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts) {
                     + " --allow-below-minimum'");
         }
         return found;
+    }
+
+    private static String abortion(ScheduleProgress progress, int steps) {
+        String where = progress.batch()
+                .map(batch -> "in batch " + batch.number() + " ")
+                .orElse("");
+        if (progress.stepsDone() < steps || progress.batch().isEmpty()) {
+            return where + "after " + progress.stepsDone() + " of " + steps
+                    + " steps: too few hosts would have stayed open, or the site was restored from a backup";
+        }
+        ScheduleBatch batch = progress.batch().get();
+        String missing = batch.hosts().stream().map(HostId::value).collect(Collectors.joining(", "));
+        return "after batch " + batch.number() + ": "
+                + (missing.isEmpty()
+                        ? "the site was down, or was restored from a backup"
+                        : missing + " did not come back in time; see 'usher host list' and 'usher action list'");
     }
 
     private List<Timestamp> starts(Schedule schedule) {

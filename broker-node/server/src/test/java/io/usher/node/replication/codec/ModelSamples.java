@@ -284,7 +284,8 @@ final class ModelSamples {
                         Optional.of(at(905, 1)),
                         Optional.of(new SessionAction(ActionKind.DISCONNECT, at(930, 2))),
                         Optional.empty(),
-                        Optional.of(new LogTime(1_700_000_001_500L))),
+                        Optional.of(new LogTime(1_700_000_001_500L)),
+                        Optional.of(new LogTime(1_700_000_000_500L))),
                 at(931, 7)));
     }
 
@@ -381,7 +382,7 @@ final class ModelSamples {
                 List.of(new PoolScaling(POOL.id(), ScalingDirection.DOWN, new LogTime(1_700_000_000_009L), 3)),
                 List.of(new ScalingAdvice(
                         at(940, 3), new LogTime(1_700_000_000_010L), POOL.id(), ScalingDirection.UP, 4, 5, 96)),
-                List.of(ScheduleSamples.SCHEDULE),
+                List.of(ScheduleSamples.SCHEDULE, ScheduleSamples.ROLLING),
                 new WaitingImage(
                         List.of(QUEUED),
                         List.of(new EndedWait(

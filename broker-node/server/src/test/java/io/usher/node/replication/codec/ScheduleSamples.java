@@ -3,8 +3,10 @@ package io.usher.node.replication.codec;
 import static io.usher.node.replication.codec.ModelSamples.at;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleAction;
+import io.usher.core.model.schedule.ScheduleBatch;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleProgress;
 import io.usher.core.model.schedule.ScheduleSettings;
@@ -13,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A schedule with no field at its default. */
+/** Schedules that between them have no field at its default. */
 final class ScheduleSamples {
 
     static final Schedule SCHEDULE = new Schedule(
@@ -31,7 +33,23 @@ final class ScheduleSamples {
                     true),
             at(17, 4),
             new LogTime(1_700_000_000_007L),
-            new ScheduleProgress(new LogTime(1_700_000_000_008L), 1, true, "s-17-3", true));
+            new ScheduleProgress(new LogTime(1_700_000_000_008L), 1, true, "s-17-3", true, Optional.empty()));
+
+    static final Schedule ROLLING = new Schedule(
+            new ScheduleId("patch"),
+            new ScheduleSettings(
+                    ModelSamples.POOL.id(),
+                    Optional.empty(),
+                    "0 1 * * 0",
+                    "UTC",
+                    SCHEDULE.settings().steps(),
+                    false,
+                    2),
+            at(17, 5),
+            SCHEDULE.begins(),
+            SCHEDULE.progress()
+                    .with(Optional.of(new ScheduleBatch(
+                            3, List.of(new HostId("h5"), new HostId("h6")), new LogTime(1_700_000_000_009L), true))));
 
     private ScheduleSamples() {}
 }

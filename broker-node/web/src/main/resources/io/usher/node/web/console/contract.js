@@ -76,6 +76,7 @@ export const ROLES = {
   "ApplicationService/GetApplicationIcon": ["ROLE_ADMIN"],
   "ApplicationService/CheckApplication": ["ROLE_ADMIN"],
   "ScheduleService/CreateSchedule": ["ROLE_ADMIN"],
+  "ScheduleService/UpdateSchedule": ["ROLE_ADMIN"],
   "ScheduleService/DeleteSchedule": ["ROLE_ADMIN"],
   "HostService/DeleteHost": ["ROLE_ADMIN"],
   "HostService/ControlHostLogons": ["ROLE_ADMIN", "ROLE_OPERATOR"],
@@ -318,7 +319,8 @@ export const MESSAGES = {
   "Schedule": {
     "name": "text", "pool": "text", "startTime": "time", "recurrence": "text", "timeZone": "text",
     "steps": "Schedule.Step[]", "allowBelowMinimum": "flag", "latestStartTime": "time", "stepsDone": "number",
-    "givenUp": "flag", "etag": "text", "nextStartTimes": "time[]", "warnings": "text[]",
+    "givenUp": "flag", "batchSize": "number", "batchNumber": "number", "batchHosts": "text[]", "etag": "text",
+    "nextStartTimes": "time[]", "warnings": "text[]",
   },
   "Schedule.Step": {"offset": "span", "action": "text", "title": "text", "text": "text"},
   "SeatCost": {"processorMillionths": "number", "memoryBytes": "number"},
@@ -346,6 +348,7 @@ export const MESSAGES = {
   "UpdateBrandingResponse": {"header": "ResponseHeader", "branding": "Branding"},
   "UpdatePoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
   "UpdateResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
+  "UpdateScheduleResponse": {"header": "ResponseHeader", "schedule": "Schedule"},
   "UsageHour": {"startTime": "time", "peakSessions": "number", "seats": "number"},
   "UserResource": {
     "resource": "text", "kind": "text", "displayName": "text", "folderPath": "text[]", "state": "text",

@@ -31,6 +31,10 @@ public final class ScheduleTable {
                     Column.wide("MESSAGES", ScheduleTable::messages),
                     Column.wide("ETAG", Schedule::getEtag),
                     Column.wide("BELOW-MINIMUM", schedule -> schedule.getAllowBelowMinimum() ? "yes" : "no"),
+                    Column.wide(
+                            "BATCH-SIZE",
+                            schedule ->
+                                    schedule.getBatchSize() == 0 ? "all" : Integer.toString(schedule.getBatchSize())),
                     Column.wide("WARNINGS", schedule -> warnings(schedule))));
 
     private ScheduleTable() {}
@@ -90,7 +94,8 @@ public final class ScheduleTable {
     }
 
     private static String done(Schedule schedule) {
-        String steps = schedule.getStepsDone() + "/" + schedule.getStepsCount();
+        String steps = schedule.getStepsDone() + "/" + schedule.getStepsCount()
+                + (schedule.getBatchNumber() == 0 ? "" : " of batch " + schedule.getBatchNumber());
         return schedule.getGivenUp() ? steps + " given up" : steps;
     }
 }
