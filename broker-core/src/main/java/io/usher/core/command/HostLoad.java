@@ -18,6 +18,7 @@ import java.util.OptionalInt;
  * @param custom custom counters, sorted by name
  * @param startingMilliseats as in {@link Load#startingMilliseats}
  * @param processors as in {@link Load#processors}
+ * @param draining as in {@link Load#draining}
  */
 public record HostLoad(
         HostId host,
@@ -28,7 +29,8 @@ public record HostLoad(
         LogPosition covers,
         List<CounterReading> custom,
         @AddedLater(level = 2) OptionalInt startingMilliseats,
-        @AddedLater(level = 2) int processors) {
+        @AddedLater(level = 2) int processors,
+        @AddedLater(level = 4) boolean draining) {
 
     public HostLoad {
         custom = List.copyOf(custom);
@@ -54,6 +56,7 @@ public record HostLoad(
                 covers,
                 List.of(),
                 OptionalInt.empty(),
-                0);
+                0,
+                false);
     }
 }

@@ -17,6 +17,9 @@ public record ReportLoads(List<HostLoad> loads) implements Command {
     /** From this level on loads include starting sessions and the number of processors. */
     public static final FeatureLevel STARTING = new FeatureLevel(2);
 
+    /** From this level on a host can ask for no new sessions. */
+    public static final FeatureLevel DRAINING = new FeatureLevel(4);
+
     public ReportLoads {
         loads = List.copyOf(loads);
         if (loads.size() > MAX_LOADS) {
@@ -27,6 +30,9 @@ public record ReportLoads(List<HostLoad> loads) implements Command {
 
     @Override
     public FeatureLevel needs() {
+        if (loads.stream().anyMatch(HostLoad::draining)) {
+            return DRAINING;
+        }
         boolean first =
                 loads.stream().allMatch(load -> load.startingMilliseats().isEmpty() && load.processors() == 0);
         return first ? FeatureLevel.FIRST : STARTING;

@@ -73,7 +73,8 @@ final class LoadDecider {
                 covered(host, report),
                 report.custom(),
                 report.startingMilliseats(),
-                report.processors());
+                report.processors(),
+                report.draining());
         HostStatus status = host.status().withLoad(load, settled(host));
         // A session that has just ended may still show, until the next report. Sessions of the first release do not
         // count.

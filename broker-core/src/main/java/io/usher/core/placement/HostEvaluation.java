@@ -36,7 +36,9 @@ public final class HostEvaluation {
         if (control == LogonControl.DISABLED) {
             return Verdict.DISABLED;
         }
-        if (control == LogonControl.DRAIN || control == LogonControl.DRAIN_UNTIL_RESTART) {
+        if (control == LogonControl.DRAIN
+                || control == LogonControl.DRAIN_UNTIL_RESTART
+                || candidate.host().status().load().draining()) {
             return Verdict.DRAINING;
         }
         if (isDedicated && (candidate.bound() || candidate.taken() > 0)) {

@@ -95,7 +95,8 @@ final class HostCommands {
                         starting
                                 ? OptionalInt.of(chance.percent(50) ? 0 : chance.between(0, 3_000))
                                 : OptionalInt.empty(),
-                        starting ? chance.oneOf(List.of(0, 1, 8, 64)) : 0));
+                        starting ? chance.oneOf(List.of(0, 1, 8, 64)) : 0,
+                        view.featureLevel().covers(ReportLoads.DRAINING) && chance.percent(5)));
             }
         }
         return new ReportLoads(loads);

@@ -88,7 +88,8 @@ final class NaivePlacement {
             return Optional.of(Verdict.DISABLED);
         }
         if (Set.of(LogonControl.DRAIN, LogonControl.DRAIN_UNTIL_RESTART)
-                .contains(host.settings().logonControl())) {
+                        .contains(host.settings().logonControl())
+                || host.status().load().draining()) {
             return Optional.of(Verdict.DRAINING);
         }
         return Optional.empty();

@@ -134,7 +134,8 @@ final class CoreAlgorithm implements Algorithm {
                 new LogPosition(report.mark(), 0),
                 List.of(),
                 OptionalInt.of(report.startingMilliseats()),
-                machines.get(report.host()).cores());
+                machines.get(report.host()).cores(),
+                false);
     }
 
     private int numberOf(HostId id) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ class AgentlessDesktopsIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int XRDP_COLOUR = 0x204060;
     private static final int SHADOW_COLOUR = 0xc02020;
+    private static final int AGENT_CHECK_PORT = 3333;
     /** The servers compress with loss. */
     private static final int TOLERANCE = 12;
 
@@ -63,10 +65,10 @@ class AgentlessDesktopsIT {
         site.awaitHost(xrdp);
         site.awaitHost(shadow);
 
-        site.open(shadow, false);
+        answerAgentCheck(usher, shadow, "drain 90%", 100);
         Session ofAlice = visit(lab, site, alice, gateway, XRDP_COLOUR);
         String desktop = xrdp.desktopOf(alice).orElseThrow();
-        site.open(shadow, true);
+        answerAgentCheck(usher, shadow, "ready 25%", 750);
         site.open(xrdp, false);
         Session ofBob = visit(lab, site, bob, gateway, SHADOW_COLOUR);
         assertThat(List.of(ofAlice.getHost(), ofBob.getHost())).containsExactly("hosts/xrdp", "hosts/shadow");
@@ -111,6 +113,20 @@ class AgentlessDesktopsIT {
         assertThat(FileClient.isAdmitted(lab.clientMachine(), file))
                 .as("after the logon")
                 .isFalse();
+    }
+
+    /** Answers the gateway's next agent check on the host, and waits until the brokers have the load. */
+    private static void answerAgentCheck(CommandLine usher, DesktopHost host, String answer, int cpuPermille) {
+        List<String> service = List.of("socat", "TCP-LISTEN:" + AGENT_CHECK_PORT + ",reuseaddr", "EXEC:echo " + answer);
+        host.start("agent-check", service);
+        Waiting.until(
+                host.name() + " reports " + answer,
+                LIMIT,
+                () -> usher.ask(GetHostResponse.newBuilder(), "host", "get", host.name())
+                                .getHost()
+                                .getLoad()
+                                .getCpuPermille()
+                        == cpuPermille);
     }
 
     /** Connects, sees the background of the host, and closes the window. */
@@ -166,6 +182,7 @@ class AgentlessDesktopsIT {
                         "gateway",
                         "--ports=" + machine.gateway() + "=desktop",
                         "--agentless-hosts-listen=" + machine.endpoint(),
+                        "--agentless-hosts-agent-check-port=" + AGENT_CHECK_PORT,
                         "--brokers=127.0.0.1:" + broker));
         Waiting.until("the gateway listens", LIMIT, () -> machine.isListening(DesktopHost.GATEWAY_PORT));
         return machine.gateway();

@@ -88,7 +88,9 @@ public record Host(
 
     /** Whether it is up and admits new sessions. */
     public boolean isOpen() {
-        return isUp() && settings.logonControl() == LogonControl.ENABLED;
+        return isUp()
+                && settings.logonControl() == LogonControl.ENABLED
+                && !status.load().draining();
     }
 
     public HostIncarnation incarnation() {

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
  * @param startingMilliseats load that covered sessions will still add as they finish starting, in thousandths of a
  *     seat; at most {@value #MAX_STARTING_MILLISEATS}
  * @param processors how many are present, at most {@value #MAX_PROCESSORS}; 0 when unknown
+ * @param draining whether the host itself asks for no new sessions
  */
 public record Load(
         int cpuPermille,
@@ -25,7 +26,8 @@ public record Load(
         LogPosition reported,
         List<CounterReading> custom,
         @AddedLater(level = 2) OptionalInt startingMilliseats,
-        @AddedLater(level = 2) int processors) {
+        @AddedLater(level = 2) int processors,
+        @AddedLater(level = 4) boolean draining) {
 
     /** Maximum memory that a host may report: 1 PiB. */
     public static final long MAX_MEMORY_BYTES = 1L << 50;
@@ -51,7 +53,7 @@ public record Load(
 
     /** Without custom counters, and without fields that only later releases report. */
     public Load(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, LogPosition reported) {
-        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, reported, List.of(), OptionalInt.empty(), 0);
+        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, reported, List.of(), OptionalInt.empty(), 0, false);
     }
 
     /** The value of a custom counter, {@link CounterReading#FULL} where the host does not report it. */

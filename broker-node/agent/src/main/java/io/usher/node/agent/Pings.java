@@ -120,7 +120,8 @@ final class Pings {
                 .setCpuPermille(sample.cpuPermille())
                 .setMemoryUsedBytes(sample.memoryUsedBytes())
                 .setMemoryTotalBytes(sample.memoryTotalBytes())
-                .setProcessors(sample.processors());
+                .setProcessors(sample.processors())
+                .setDraining(sample.draining());
         sample.custom()
                 .forEach(reading -> message.addCustomCounters(CounterReading.newBuilder()
                         .setCounter(reading.counter())

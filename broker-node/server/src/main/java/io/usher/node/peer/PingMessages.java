@@ -39,6 +39,7 @@ final class PingMessages {
                     .setProcessors(ping.processors())
                     .addAllCustom(
                             ping.custom().stream().map(PingMessages::encode).toList())
+                    .setDraining(ping.draining())
                     .setQuestion(ping.isQuestion()));
         }
         return request.build();
@@ -67,6 +68,7 @@ final class PingMessages {
                 ping.getCustomList().stream()
                         .map(reading -> new CounterReading(reading.getCounter(), reading.getPermille()))
                         .toList(),
+                ping.getDraining(),
                 ping.getQuestion());
     }
 

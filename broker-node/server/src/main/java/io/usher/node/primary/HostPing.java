@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param incarnation the life of the agent that speaks
  * @param custom counters of the administrator's own, sorted by name
+ * @param draining whether the host asks for no new sessions
  * @param isQuestion whether another component asks for how long that agent has been silent: no sign of life, and no
  *     load
  */
@@ -22,6 +23,7 @@ public record HostPing(
         long memoryTotalBytes,
         int processors,
         List<CounterReading> custom,
+        boolean draining,
         boolean isQuestion) {
 
     public HostPing {
@@ -30,26 +32,14 @@ public record HostPing(
         Load.requireProcessors(processors);
     }
 
-    /** A sign of life. */
-    public HostPing(
-            HostId host,
-            HostIncarnation incarnation,
-            int cpuPermille,
-            long memoryUsedBytes,
-            long memoryTotalBytes,
-            int processors,
-            List<CounterReading> custom) {
-        this(host, incarnation, cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, custom, false);
-    }
-
     /** Without custom counters and without the number of processors. */
     public HostPing(
             HostId host, HostIncarnation incarnation, int cpuPermille, long memoryUsedBytes, long memoryTotalBytes) {
-        this(host, incarnation, cpuPermille, memoryUsedBytes, memoryTotalBytes, 0, List.of());
+        this(host, incarnation, cpuPermille, memoryUsedBytes, memoryTotalBytes, 0, List.of(), false, false);
     }
 
     /** Asks for how long the agent of a host has been silent. */
     public static HostPing question(HostId host, HostIncarnation incarnation) {
-        return new HostPing(host, incarnation, 0, 0, 0, 0, List.of(), true);
+        return new HostPing(host, incarnation, 0, 0, 0, 0, List.of(), false, true);
     }
 }

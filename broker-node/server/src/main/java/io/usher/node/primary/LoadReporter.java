@@ -144,6 +144,7 @@ final class LoadReporter extends PeriodicDuty {
         long total = load.memoryTotalBytes();
         long memoryStep = Math.abs(load.memoryUsedBytes() - before.memoryUsedBytes());
         return total != before.memoryTotalBytes()
+                || load.draining() != before.draining()
                 || load.processors() != before.processors()
                 || Math.abs(load.cpuPermille() - before.cpuPermille()) >= CPU_STEP_PERMILLE
                 || (total > 0 && memoryStep >= total / 100 * MEMORY_STEP_PERCENT)
@@ -197,7 +198,8 @@ final class LoadReporter extends PeriodicDuty {
                 marks.appliedBy(measured),
                 ping.custom(),
                 reportsStarting ? OptionalInt.of(startingMilliseats(view, ping.host(), measured)) : OptionalInt.empty(),
-                reportsStarting ? ping.processors() : 0);
+                reportsStarting ? ping.processors() : 0,
+                ping.draining() && view.featureLevel().covers(ReportLoads.DRAINING));
     }
 
     /** The shortfall of the sessions that had been confirmed by then, against their full use. */

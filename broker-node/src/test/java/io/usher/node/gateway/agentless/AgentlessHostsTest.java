@@ -163,7 +163,7 @@ class AgentlessHostsTest {
                 Optional.empty(),
                 new GatewayConfig.Clients(false, List.of()),
                 new GatewayConfig.Users(false, 100),
-                Optional.of(new GatewayConfig.Agentless(place, place)),
+                Optional.of(new GatewayConfig.Agentless(place, place, Optional.empty())),
                 Optional.empty(),
                 LogThreshold.WARN));
     }

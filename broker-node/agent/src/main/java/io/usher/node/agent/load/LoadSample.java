@@ -11,9 +11,15 @@ import java.util.List;
  * @param memoryTotalBytes memory of the host
  * @param processors of the host, at least 1
  * @param custom counters that the administrator has defined
+ * @param draining whether the host asks for no new sessions
  */
 public record LoadSample(
-        int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, int processors, List<CounterReading> custom) {
+        int cpuPermille,
+        long memoryUsedBytes,
+        long memoryTotalBytes,
+        int processors,
+        List<CounterReading> custom,
+        boolean draining) {
     public LoadSample {
         custom = List.copyOf(custom);
         if (cpuPermille < 0 || cpuPermille > 1000) {
@@ -30,10 +36,10 @@ public record LoadSample(
 
     /** A sample without counters of the administrator. */
     public LoadSample(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, int processors) {
-        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, List.of());
+        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, List.of(), false);
     }
 
     LoadSample with(List<CounterReading> readings) {
-        return new LoadSample(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, readings);
+        return new LoadSample(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, readings, draining);
     }
 }

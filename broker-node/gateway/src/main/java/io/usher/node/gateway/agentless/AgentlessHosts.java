@@ -151,7 +151,12 @@ public final class AgentlessHosts implements AutoCloseable {
             ProxiedHost begun = new ProxiedHost(
                     host,
                     new ProxiedHost.CommandEnvironment(
-                            settings.place().advertise().toString(), settings.brokers(), connection(), threads, clock));
+                            settings.place().advertise().toString(),
+                            settings.place().agentCheckPort(),
+                            settings.brokers(),
+                            connection(),
+                            threads,
+                            clock));
             served.put(ProxiedHost.fingerprint(host), begun);
             begun.start();
             LOG.info("proxying agentless host={} at {}", host.id(), host.address());

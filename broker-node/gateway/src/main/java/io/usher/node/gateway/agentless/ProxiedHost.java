@@ -50,6 +50,7 @@ final class ProxiedHost implements AutoCloseable {
 
     private final ListedHost listed;
     private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
+    private final Optional<AgentCheck> agentCheck;
     private final Agent agent;
     private final HostRouter router;
     private final AtomicInteger silences = new AtomicInteger();
@@ -58,9 +59,11 @@ final class ProxiedHost implements AutoCloseable {
      * What all proxied hosts share.
      *
      * @param endpoint where its users connect, host:port
+     * @param agentCheckPort where hosts report their load; empty if they are not asked
      */
     record CommandEnvironment(
             String endpoint,
+            Optional<Integer> agentCheckPort,
             List<String> brokers,
             BrokerConnections connections,
             AgentThreads threads,
@@ -81,11 +84,14 @@ final class ProxiedHost implements AutoCloseable {
         Address server = Address.parse(listed.address());
         LogonAnswers logons = LogonAnswers.withoutAccounts(
                 new SessionHostCertificate(server.host(), server.port(), surroundings.clock()));
+        this.agentCheck = surroundings
+                .agentCheckPort()
+                .map(port -> new AgentCheck(InetSocketAddress.createUnresolved(server.host(), port)));
         this.agent = new Agent(
                 settings,
                 new Agent.Parts(
                         sessions,
-                        new UnknownLoadSource(),
+                        agentCheck.isPresent() ? agentCheck.get() : new UnknownLoadSource(),
                         surroundings.clock(),
                         surroundings.connections(),
                         new AgentQuestions(Optional.of(logons), Optional.empty())),
@@ -110,6 +116,7 @@ final class ProxiedHost implements AutoCloseable {
     }
 
     void start() {
+        pollLoad();
         agent.start();
     }
 
@@ -123,6 +130,7 @@ final class ProxiedHost implements AutoCloseable {
 
     /** Probes the host. */
     void look() {
+        pollLoad();
         var unused = answers(listed).thenAccept(answers -> {
             if (answers) {
                 silences.set(0);
@@ -130,6 +138,10 @@ final class ProxiedHost implements AutoCloseable {
                 LOG.warn("host={} at {} does not respond to RDP", listed.id(), listed.address());
             }
         });
+    }
+
+    private void pollLoad() {
+        var unused = agentCheck.map(AgentCheck::poll);
     }
 
     /** Whether it has stopped answering. */

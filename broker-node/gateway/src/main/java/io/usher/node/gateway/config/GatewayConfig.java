@@ -56,8 +56,9 @@ public record GatewayConfig(
      *
      * @param listen where the gateway listens
      * @param advertise where clients and other gateways reach it
+     * @param agentCheckPort where hosts report their load; empty if they are not asked
      */
-    public record Agentless(Address listen, Address advertise) {}
+    public record Agentless(Address listen, Address advertise, Optional<Integer> agentCheckPort) {}
 
     /**
      * How a gateway treats the user names that clients send.

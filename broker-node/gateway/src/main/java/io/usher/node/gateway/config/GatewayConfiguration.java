@@ -171,7 +171,9 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                 settings.find(GatewayOptions.HOSTS_LISTEN)
                         .map(listen -> new GatewayConfig.Agentless(
                                 listen,
-                                settings.find(GatewayOptions.HOSTS_ADVERTISE).orElse(listen))),
+                                settings.find(GatewayOptions.HOSTS_ADVERTISE).orElse(listen),
+                                settings.find(GatewayOptions.HOSTS_AGENT_CHECK_PORT)
+                                        .map(Math::toIntExact))),
                 settings.find(GatewayOptions.MONITORING_LISTEN),
                 settings.get(GatewayOptions.LOG_LEVEL));
     }

@@ -82,6 +82,13 @@ final class GatewayOptions {
             "gateway1.example:3391",
             "Address at which clients and other gateways reach agentless-hosts.listen, if it differs.");
 
+    static final Option<Long> HOSTS_AGENT_CHECK_PORT = Option.optional(
+            "agentless-hosts.agent-check-port",
+            OptionTypes.number(1, 65_535),
+            "3333",
+            "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",
+            "host that does not answer there, only its sessions count.");
+
     static final Option<Address> MONITORING_LISTEN = Option.optional(
             "monitoring.listen",
             OptionTypes.ADDRESS,
@@ -112,6 +119,7 @@ final class GatewayOptions {
                             USERS_PER_ADDRESS,
                             HOSTS_LISTEN,
                             HOSTS_ADVERTISE,
+                            HOSTS_AGENT_CHECK_PORT,
                             MONITORING_LISTEN,
                             LOG_LEVEL))
             .flatMap(List::stream)

@@ -107,7 +107,9 @@ public final class AgentMapping {
                         load.getMemoryUsedBytes(),
                         load.getMemoryTotalBytes(),
                         load.getProcessors(),
-                        CounterMapping.readings(load)));
+                        CounterMapping.readings(load),
+                        load.getDraining(),
+                        false));
     }
 
     public static RedeemTicket toCommand(ConnectRequest.Redeem redeem, HostId host, HostIncarnation incarnation) {

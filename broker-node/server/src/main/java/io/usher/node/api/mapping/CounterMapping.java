@@ -97,7 +97,8 @@ final class CounterMapping {
                 .setCpuPermille(load.cpuPermille())
                 .setMemoryUsedBytes(load.memoryUsedBytes())
                 .setMemoryTotalBytes(load.memoryTotalBytes())
-                .setProcessors(load.processors());
+                .setProcessors(load.processors())
+                .setDraining(load.draining());
         load.custom()
                 .forEach(reading -> builder.addCustomCounters(io.usher.proto.v1.CounterReading.newBuilder()
                         .setCounter(reading.counter())

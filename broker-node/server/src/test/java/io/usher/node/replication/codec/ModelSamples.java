@@ -235,10 +235,10 @@ final class ModelSamples {
             new HostStatus(
                     HostState.LOST,
                     new LogTime(1_700_000_000_123L),
-                    new Load(345, 5L << 30, 8L << 30, at(820, 4), READINGS, OptionalInt.of(2_250), 16),
+                    new Load(345, 5L << 30, 8L << 30, at(820, 4), READINGS, OptionalInt.of(2_250), 16, true),
                     41,
                     new LogonFailures(4, new LogTime(1_700_000_000_456L)),
-                    Optional.of(new Load(21, 1L << 30, 8L << 30, at(815, 6), READINGS, OptionalInt.of(0), 8)),
+                    Optional.of(new Load(21, 1L << 30, 8L << 30, at(815, 6), READINGS, OptionalInt.of(0), 8, true)),
                     Optional.of(new SettledLoad(3, 1_000_000, 640_000, List.of(new CounterLoad("disk", 9))))),
             at(813, 5),
             Optional.of(LogonControl.DRAIN_UNTIL_RESTART));

@@ -238,7 +238,8 @@ final class Samples {
                 FENCE.position(),
                 ModelSamples.READINGS,
                 OptionalInt.of(1_750),
-                16);
+                16,
+                true);
     }
 
     private static List<Command> others() {

@@ -266,7 +266,7 @@ export const MESSAGES = {
   },
   "Load": {
     "cpuPermille": "number", "memoryUsedBytes": "number", "memoryTotalBytes": "number",
-    "customCounters": "CounterReading[]", "startingMilliseats": "number", "processors": "number",
+    "customCounters": "CounterReading[]", "startingMilliseats": "number", "processors": "number", "draining": "flag",
   },
   "Notification": {
     "name": "text", "rule": "text", "change": "text", "incident": "text", "eventTime": "time", "measure": "text",

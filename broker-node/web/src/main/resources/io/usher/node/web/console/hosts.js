@@ -107,6 +107,7 @@ function condition(host) {
   const level = host.logonControl === "LOGON_CONTROL_ENABLED" ? "good" : "notice";
   return [
     state(level, word("LogonControl", host.logonControl)),
+    host.load?.draining && state("notice", "drained by its agent check"),
     host.failedLogons > 0 && state("warning", `${many(host.failedLogons, "failed logon")}`)
   ].filter(Boolean);
 }

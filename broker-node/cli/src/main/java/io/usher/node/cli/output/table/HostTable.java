@@ -79,6 +79,10 @@ public final class HostTable {
     }
 
     private static Cell logon(Host host) {
+        if (host.getLogonControl() == LogonControl.LOGON_CONTROL_ENABLED
+                && host.getLoad().getDraining()) {
+            return new Cell("drain (agent check)", Cell.Tone.ATTENTION);
+        }
         Cell.Tone tone =
                 host.getLogonControl() == LogonControl.LOGON_CONTROL_ENABLED ? Cell.Tone.NORMAL : Cell.Tone.ATTENTION;
         return new Cell(Wording.word(host.getLogonControl()), tone);
