@@ -28,6 +28,7 @@ class ModuleArchitectureTest {
                     "config",
                     "enrollment",
                     "files",
+                    "nla",
                     "pki",
                     "process",
                     "signin",

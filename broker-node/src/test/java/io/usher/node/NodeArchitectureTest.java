@@ -220,14 +220,14 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule bouncyCastleIsForTheAuthorityAlone = noClasses()
             .that()
-            .resideOutsideOfPackage("io.usher.node.pki..")
+            .resideOutsideOfPackages("io.usher.node.pki..", "io.usher.node.nla..")
             // Reads and writes DER, and no more.
             .and()
             .doNotHaveFullyQualifiedName("io.usher.node.gateway.portal.rdp.CleanPath")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..")
-            .because("the JDK does what brokers need of cryptography; only certificates are made with a library");
+            .because("the JDK does what brokers need of cryptography; only certificates and NLA need a library");
 
     @ArchTest
     static final ArchRule onlyProgramsExit = noClasses()

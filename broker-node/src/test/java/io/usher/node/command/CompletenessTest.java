@@ -141,6 +141,7 @@ class CompletenessTest {
             "session message --pool p --text hello",
             "session reset s --yes",
             "host reboot h --yes",
+            "host check h",
             "host add win7:3389 --pool p --agentless",
             "action list",
             "scaling list",

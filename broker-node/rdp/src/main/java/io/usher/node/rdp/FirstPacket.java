@@ -54,7 +54,16 @@ public final class FirstPacket {
 
     /** Returns the request of a client that has a ticket and offers TLS alone. */
     public static byte[] offeringTls(String ticket) {
-        byte[] negotiation = {1, 0, NEGOTIATION_BYTES, 0, 1, 0, 0, 0};
+        return offering(ticket, (byte) 1);
+    }
+
+    /** The same for a client that also offers NLA. */
+    public static byte[] offeringTlsAndNla(String ticket) {
+        return offering(ticket, (byte) 3);
+    }
+
+    private static byte[] offering(String ticket, byte protocols) {
+        byte[] negotiation = {1, 0, NEGOTIATION_BYTES, 0, protocols, 0, 0, 0};
         return ByteBufUtil.getBytes(new FirstPacket(0, new Routing.None(), negotiation).routed(Optional.of(ticket)));
     }
 

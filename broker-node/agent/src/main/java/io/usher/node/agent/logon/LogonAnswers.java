@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.logon.Accounts.Account;
+import io.usher.node.nla.HostHandshake;
 import io.usher.node.process.BootClock;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.CheckPasswordRequest;
@@ -247,6 +248,9 @@ public final class LogonAnswers {
         PrepareLogonResponse.Builder logon = PrepareLogonResponse.newBuilder()
                 .setCertificateSha256(ByteString.copyFrom(sha256))
                 .setAccount(account.map(Account::name).orElse(user));
+        if (accounts.isEmpty()) {
+            logon.setHostName(certificate.host());
+        }
         xrdp.ifPresent(extras -> extras.describe(logon.setLacksAccount(accounts.isPresent() && account.isEmpty())));
         if (account.isPresent()) {
             // The session host runs PAM's account check itself, but that ignores a locked password.
@@ -312,6 +316,9 @@ public final class LogonAnswers {
     private static Answer.Builder withoutCertificate(Throwable failure) {
         if (failure instanceof SessionHostCertificate.NoTlsException) {
             return failure(Outcome.OUTCOME_IMPOSSIBLE, String.valueOf(failure.getMessage()));
+        }
+        if (failure instanceof HostHandshake.OldTlsException) {
+            return failure(Outcome.OUTCOME_TLS_TOO_OLD, String.valueOf(failure.getMessage()));
         }
         String why = failure instanceof TimeoutException ? "no answer in time" : Sockets.errorMessage(failure);
         return failure(Outcome.OUTCOME_TRY_AGAIN, "its session host presents no certificate: " + why);

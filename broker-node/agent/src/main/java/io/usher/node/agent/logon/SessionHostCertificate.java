@@ -1,20 +1,16 @@
 package io.usher.node.agent.logon;
 
+import io.usher.node.nla.HostHandshake;
 import io.usher.node.process.BootClock;
 import io.usher.node.wire.HostNames;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +25,6 @@ public final class SessionHostCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(SessionHostCertificate.class);
     /** Shorter than the broker's timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    /** An X.224 connection request that offers TLS, with or without a logon before the desktop. */
-    private static final byte[] REQUEST = {3, 0, 0, 19, 14, (byte) 0xE0, 0, 0, 0, 0, 0, 1, 0, 8, 0, 3, 0, 0, 0};
-
-    private static final int TPKT_HEADER = 4;
-    /** Offsets in the connection confirm, after the TPKT header. */
-    private static final int TYPE = 7;
-
-    private static final int PROTOCOL = 11;
-    private static final int ACCEPTED = 2;
 
     private final String host;
     private final int port;
@@ -60,6 +47,10 @@ public final class SessionHostCertificate {
         this.clock = clock;
     }
 
+    String host() {
+        return host;
+    }
+
     /** Returns the SHA-256 of the certificate. Callers at the same time share one connection, and its thread. */
     synchronized CompletableFuture<byte[]> sha256() {
         Duration now = clock.sinceBoot();
@@ -77,12 +68,13 @@ public final class SessionHostCertificate {
             Socket socket = HostNames.connect(host, port, TIMEOUT, Socket::new);
             // Also ends the wait for a session host that hangs.
             var unused = result.whenComplete((found, failure) -> close(socket));
-            negotiate(socket);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AnyCertificate()}, null);
+            if (HostHandshake.negotiate(socket) == HostHandshake.Security.WITHOUT_TLS) {
+                throw new NoTlsException(
+                        "its session host does not use TLS; xrdp needs security_layer=tls, and must be able to read"
+                                + " its key");
+            }
             byte[] shown;
-            try (SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, host, port, true)) {
-                tls.startHandshake();
+            try (SSLSocket tls = HostHandshake.startTls(socket, host)) {
                 shown = tls.getSession().getPeerCertificates()[0].getEncoded();
             }
             result.complete(MessageDigest.getInstance("SHA-256").digest(shown));
@@ -91,38 +83,11 @@ public final class SessionHostCertificate {
         }
     }
 
-    private static void negotiate(Socket socket) throws IOException {
-        socket.getOutputStream().write(REQUEST);
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        int length = in.readInt() & 0xFFFF;
-        byte[] confirm = new byte[Math.max(0, length - TPKT_HEADER)];
-        in.readFully(confirm);
-        if (confirm.length <= PROTOCOL || confirm[TYPE] != ACCEPTED || confirm[PROTOCOL] == 0) {
-            throw new NoTlsException(
-                    "its session host does not use TLS; xrdp needs security_layer=tls, and must be able to read its"
-                            + " key");
-        }
-    }
-
     private static void close(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {
             LOG.debug("the connection to the session host did not close", e);
-        }
-    }
-
-    /** The connection only learns the certificate, and carries no data. */
-    private static final class AnyCertificate implements X509TrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
             HostCommand.ListAll.class,
             HostCommand.Get.class,
             HostCommand.Describe.class,
+            HostCheckCommand.class,
             HostCommand.Update.class,
             HostCommand.Drain.class,
             HostCommand.Enable.class,

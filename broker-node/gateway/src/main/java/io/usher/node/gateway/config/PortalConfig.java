@@ -5,6 +5,7 @@ import io.usher.node.acme.AcmeState;
 import io.usher.node.config.AcmeSettings;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.nla.WindowsDomain;
 import io.usher.node.oidc.OidcClientSettings;
 import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.tls.PortalFiles;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param hostAccounts whether people sign in with the accounts that they have on the hosts
  * @param directory checks names and passwords; empty for none
  * @param oidc signs people in with OpenID Connect; empty for none
+ * @param windows the domain of users at hosts that require NLA
  */
 public record PortalConfig(
         Address listen,
@@ -35,7 +37,8 @@ public record PortalConfig(
         Optional<String> resource,
         boolean hostAccounts,
         Optional<DirectorySettings> directory,
-        Optional<OidcClientSettings> oidc) {
+        Optional<OidcClientSettings> oidc,
+        WindowsDomain windows) {
 
     /** Where the portal's .rdp files lead. */
     public enum RdpFiles {

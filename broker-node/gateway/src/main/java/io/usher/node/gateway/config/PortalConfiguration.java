@@ -9,6 +9,7 @@ import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.Settings;
 import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.nla.WindowsDomain;
 import io.usher.node.oidc.OidcClientSettings;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.pki.TlsDirectory;
@@ -48,6 +49,7 @@ final class PortalConfiguration {
         settings.find(PortalOptions.LISTEN).ifPresent(listen -> checkTls(listen, complaints));
         checkAcme(checks, complaints);
         checkDirectory(checks, complaints);
+        checkWindows(checks, complaints);
         section("sign-in.oidc.").forEach(option -> checks.needs(option, PortalOptions.ISSUER));
         checks.needs(PortalOptions.ISSUER, PortalOptions.CLIENT_ID);
         if (!settings.find(PortalOptions.HOST_ACCOUNTS).orElse(true) && !hasOtherWay()) {
@@ -115,6 +117,18 @@ final class PortalConfiguration {
         }
     }
 
+    private void checkWindows(Checks checks, ConfigErrors complaints) {
+        checks.needs(PortalOptions.WINDOWS_DOMAIN, PortalOptions.LISTEN);
+        if (settings.isGiven(PortalOptions.DOMAIN_CONTROLLERS)
+                && !WindowsDomain.isDnsName(
+                        settings.find(PortalOptions.WINDOWS_DOMAIN).orElse(""))) {
+            complain(
+                    complaints,
+                    PortalOptions.DOMAIN_CONTROLLERS,
+                    "requires the domain's DNS name, such as corp.example, in windows.domain");
+        }
+    }
+
     private static List<Option<?>> section(String prefix) {
         return PortalOptions.ALL.stream()
                 .filter(option -> option.key().startsWith(prefix))
@@ -146,7 +160,10 @@ final class PortalConfiguration {
                         settings.find(PortalOptions.RESOURCE),
                         settings.find(PortalOptions.HOST_ACCOUNTS).orElse(!hasOtherWay()),
                         directory(),
-                        oidc()));
+                        oidc(),
+                        new WindowsDomain(
+                                settings.find(PortalOptions.WINDOWS_DOMAIN).orElse(""),
+                                settings.find(PortalOptions.DOMAIN_CONTROLLERS).orElse(List.of()))));
     }
 
     private Optional<PortalConfig.Tls> tls(Address listen) {

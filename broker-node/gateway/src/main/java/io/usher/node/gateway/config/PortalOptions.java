@@ -8,6 +8,7 @@ import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
 import io.usher.node.gateway.directory.DirectorySyntax;
+import io.usher.node.nla.WindowsDomain;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,6 +186,19 @@ final class PortalOptions {
             "Whether to query the provider's UserInfo endpoint if the ID token lacks the name or the",
             "groups. Set it to false for AD FS.");
 
+    static final Option<String> WINDOWS_DOMAIN = Option.optional(
+            "windows.domain",
+            OptionTypes.text("DOMAIN", "a domain, such as corp.example or CORP", WindowsDomain::isName),
+            "corp.example",
+            "Windows domain of users whose names have none, at hosts that require NLA. Kerberos needs",
+            "its DNS name; with a NetBIOS name the portal uses NTLM. Default: the hosts' local accounts.");
+
+    static final Option<List<String>> DOMAIN_CONTROLLERS = Option.optional(
+            "windows.domain-controllers",
+            new ListType<>(OptionTypes.text("HOST", "a host name or an IP address", WindowsDomain::isController)),
+            "['dc1.corp.example', 'dc2.corp.example']",
+            "Kerberos servers of windows.domain, at TCP port 88. Default: those in its DNS SRV records.");
+
     static final List<Option<?>> ALL = List.of(
             LISTEN,
             CERTIFICATE,
@@ -214,7 +228,9 @@ final class PortalOptions {
             USER_CLAIM,
             DOMAINS,
             GROUPS_CLAIM,
-            USER_INFO);
+            USER_INFO,
+            WINDOWS_DOMAIN,
+            DOMAIN_CONTROLLERS);
 
     private PortalOptions() {}
 

@@ -27,7 +27,7 @@ record Credentials(String user, String password, String newPassword) {
         return typed;
     }
 
-    private static boolean isTypable(String text) {
+    static boolean isTypable(String text) {
         return !text.isEmpty() && Identifier.sanitizeText(text, MAX_LENGTH).equals(text);
     }
 

@@ -132,7 +132,11 @@ record DesktopRoute(
                             host.getOneTimePassword().isEmpty() ? typed : host.getOneTimePassword(),
                             launch.terms().commandLine(),
                             keyboard),
-                    launch.terms().blocked());
+                    launch.terms().blocked(),
+                    // Only PAM knows one-time passwords.
+                    host.getOneTimePassword().isEmpty()
+                            ? Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed))
+                            : Optional.empty());
         }
 
         /** The desktop stays connected while the brokers are unavailable. */

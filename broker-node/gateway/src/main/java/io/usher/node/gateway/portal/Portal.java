@@ -56,16 +56,11 @@ public final class Portal implements AutoCloseable {
     private final Path socket;
     private final Optional<Directory> directory;
     private final BrowserRules rules;
-    private final PortalConfig.RdpFiles rdpFiles;
+    private final PortalConfig config;
 
-    private Portal(
-            Vertx vertx,
-            Path socket,
-            Optional<Directory> directory,
-            BrowserRules rules,
-            PortalConfig.RdpFiles rdpFiles) {
+    private Portal(Vertx vertx, Path socket, Optional<Directory> directory, BrowserRules rules, PortalConfig config) {
         this.rules = rules;
-        this.rdpFiles = rdpFiles;
+        this.config = config;
         this.vertx = vertx;
         this.socket = socket;
         this.directory = directory;
@@ -95,7 +90,7 @@ public final class Portal implements AutoCloseable {
                 .setEventLoopPoolSize(threads)
                 .setPreferNativeTransport(true)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-        Portal portal = new Portal(vertx, socket, directory, rules, config.rdpFiles());
+        Portal portal = new Portal(vertx, socket, directory, rules, config);
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
         Router router = portal.routes(new Catalog(brokers, gateway), brokers, passwords, provider, registry);
@@ -153,10 +148,11 @@ public final class Portal implements AutoCloseable {
                         attempts)
                 .addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
-        new LaunchRoutes(brokers, cookies, catalog, new RdpDownloads(rdpFiles, tokens)).addTo(router);
+        new LaunchRoutes(brokers, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.get("/api/desktop")
-                .handler(new DesktopRoute(brokers, cookies, new HostConnector(vertx), replies, metrics));
+                .handler(new DesktopRoute(
+                        brokers, cookies, new HostConnector(vertx, config.windows()), replies, metrics));
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         HealthRoute health = new HealthRoute(brokers);
         health.keepInTouch(vertx);

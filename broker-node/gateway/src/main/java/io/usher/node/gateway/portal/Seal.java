@@ -28,6 +28,7 @@ final class Seal {
     /** What a sealed value is for; it cannot be opened for another purpose. */
     enum Purpose {
         SECRETS,
+        WINDOWS_PASSWORD,
         CREDENTIAL,
         LAUNCH,
         QUEUE_ENTRY,

@@ -84,7 +84,8 @@ record ShadowRoutes(SiteClient brokers, SignInCookies cookies) {
                         way.getString("ticket"),
                         HashCode.fromBytes(way.getBinary("certificate")),
                         NO_LOGON,
-                        BLOCKED));
+                        BLOCKED,
+                        Optional.empty()));
     }
 
     /** Whether a person may go on seeing a shared screen. */

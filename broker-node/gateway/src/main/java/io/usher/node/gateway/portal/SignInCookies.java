@@ -201,7 +201,11 @@ final class SignInCookies {
         DeleteSignInRequest request =
                 DeleteSignInRequest.newBuilder().setToken(token).build();
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
-                .onSuccess(deleted -> exchange.removeCookie(NAME))
+                .onSuccess(deleted -> {
+                    exchange.removeCookie(NAME);
+                    exchange.cookie(WindowsPassword.COOKIE)
+                            .ifPresent(kept -> exchange.removeCookie(WindowsPassword.COOKIE));
+                })
                 .mapEmpty();
     }
 }

@@ -40,6 +40,7 @@ final class SignInRoutes {
         router.post("/api/sign-in-link")
                 .handler(Replies.json(exchange -> cookies.adopt(exchange, exchange.text("token"))
                         .map(visitor -> describe(Optional.of(visitor)))));
+        router.post("/api/windows-password").handler(Replies.json(cookies.required(WindowsPassword::keep)));
         router.post("/api/sign-out").handler(Replies.json(this::signOut));
         provider.ifPresent(routes -> routes.addTo(router));
     }

@@ -9,6 +9,7 @@ import io.usher.node.config.option.Loaded;
 import io.usher.node.config.option.MachineChecks;
 import io.usher.node.config.option.Sources;
 import io.usher.node.files.SecretFile;
+import io.usher.node.nla.WindowsDomain;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
@@ -54,6 +55,16 @@ class PortalConfigurationTest {
                                 .singleElement()
                                 .asString()
                                 .contains(complaint));
+    }
+
+    @Test
+    void domainControllersNeedTheDnsNameOfTheirDomain() throws IOException {
+        assertThat(portal(LOCAL).windows()).isEqualTo(WindowsDomain.NONE);
+        assertThat(portal(LOCAL + "windows: {domain: corp.example, domain-controllers: [dc1]}")
+                        .windows())
+                .isEqualTo(new WindowsDomain("corp.example", List.of("dc1")));
+        assertRefused(LOCAL + "windows: {domain: CORP, domain-controllers: [dc1]}", "requires the domain's DNS name");
+        assertRefused(LOCAL + "windows: {domain: 'CORP\\'}", "such as corp.example or CORP");
     }
 
     @Test

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.usher.node.gateway.portal.rdp.BrowserBytes;
+import io.usher.node.nla.FakeNlaHost;
+import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.SignInToken;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -15,7 +19,10 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,13 +35,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The WebSocket of a desktop, between a browser and a host that the test plays. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DesktopSocketTest {
     private static final Duration TIMEOUT = Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS);
     private static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
-    private static final byte[] NEEDS_NLA = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 3, 0, 8, 0, 5, 0, 0, 0};
+    private static final byte[] NLA = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 2, 0, 0, 0};
+    private static final byte[] NO_TLS = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 3, 0, 8, 0, 2, 0, 0, 0};
 
     private PortalFixture portal;
     private String cookie;
@@ -99,10 +109,71 @@ class DesktopSocketTest {
     }
 
     @Test
-    void aHostThatRequiresNlaIsLeftToAProgram() throws Exception {
+    void aPasswordThatNlaHasRefusedIsNotSentAgainAndAnotherOneIs() throws Exception {
+        Tab first = launch();
+        Tab second;
+        SSLSocket waiting;
+        try (SSLSocket host = secured(door(NLA))) {
+            FakeNlaHost.awaitProof(host);
+            second = launch();
+            waiting = secured(door(NLA));
+        }
+        assertThat(first.reason).succeedsWithin(TIMEOUT).isEqualTo("windows_password_refused");
+        assertThat(second.reason).succeedsWithin(TIMEOUT).isEqualTo("windows_password_refused");
+        assertThat(waiting.getInputStream().read()).isEqualTo(-1);
+
+        String typed = PortalFixture.cookie(
+                portal.send(portal.post("/api/windows-password", cookie, JsonObject.of("password", "of Windows"))),
+                "usher-windows");
+        cookie += "; " + typed;
+        Tab third = launch();
+        try (SSLSocket host = secured(door(NLA))) {
+            PublicKey key = host.getSession().getLocalCertificates()[0].getPublicKey();
+            assertThat(new FakeNlaHost(new WindowsAccount("", "alice"), "of Windows", key).accept(host))
+                    .endsWith("of Windows".getBytes(StandardCharsets.UTF_16LE));
+            third.connect();
+            assertThat(host.getInputStream().readNBytes(BrowserBytes.sequence().length()))
+                    .containsSequence("alice\0of Windows".getBytes(StandardCharsets.UTF_16LE));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0xC0000071, windows_password_expired",
+        "0xC0000234, account_locked",
+        "0xC000015B, windows_logon_denied",
+        "0xC000005E, nla_failed"
+    })
+    void thePageLearnsWhyWindowsHasRefused(long status, String reason) throws Exception {
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(NLA))) {
+            FakeNlaHost.refuse(host, (int) status);
+
+            assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo(reason);
+        }
+    }
+
+    @Test
+    void tlsSessionsForNlaAreNotResumed() throws Exception {
+        Set<ByteString> sessions = new HashSet<>();
+        for (int connection = 0; connection < 2; connection++) {
+            Tab tab = launch();
+            try (SSLSocket host = (SSLSocket) portal.tls.getSocketFactory().createSocket(door(NLA), null, true)) {
+                host.setEnabledProtocols(new String[] {"TLSv1.2"});
+                FakeNlaHost.refuse(host, 0xC0000234);
+                sessions.add(ByteString.copyFrom(host.getSession().getId()));
+                assertThat(tab.reason).succeedsWithin(TIMEOUT);
+            }
+        }
+
+        assertThat(sessions).hasSize(2);
+    }
+
+    @Test
+    void aHostWithoutTlsIsLeftToAProgram() throws Exception {
         Tab tab = launch();
 
-        try (Socket door = door(NEEDS_NLA)) {
+        try (Socket door = door(NO_TLS)) {
             assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_needs_client");
             assertThat(door.getInputStream().read()).isEqualTo(-1);
         }

@@ -185,7 +185,7 @@ final class HostPasswordCheck {
                 LOG.warn("host {} has not checked a password in time", host);
                 throw ApiException.of(ErrorReason.ERROR_REASON_PASSWORD_CHECK_TOO_SLOW);
             }
-            case OUTCOME_IMPOSSIBLE, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> {
+            case OUTCOME_IMPOSSIBLE, OUTCOME_TLS_TOO_OLD, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> {
                 LOG.warn("host {} could not check a password; the log of its agent says why", host);
                 yield next(wasLookedUp);
             }

@@ -236,6 +236,8 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
             case OUTCOME_TRY_AGAIN, OUTCOME_TOO_SLOW -> throw unavailable("host " + host, answer.getFailure());
             case OUTCOME_ACCOUNT_LOCKED ->
                 throw ApiException.of(ErrorReason.ERROR_REASON_ACCOUNT_LOCKED, new Detail("host", host.value()));
+            case OUTCOME_TLS_TOO_OLD ->
+                throw ApiException.of(ErrorReason.ERROR_REASON_HOST_TLS_TOO_OLD, new Detail("host", host.value()));
             case OUTCOME_IMPOSSIBLE, OUTCOME_UNKNOWN_ACCOUNT, OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
                 throw ApiException.of(
                         ErrorReason.ERROR_REASON_HOST_PREPARES_NO_LOGONS,

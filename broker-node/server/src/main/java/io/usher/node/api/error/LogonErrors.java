@@ -32,6 +32,8 @@ final class LogonErrors {
                 row(
                         Code.FAILED_PRECONDITION,
                         "host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client"),
+                "HOST_TLS_TOO_OLD",
+                row(Code.FAILED_PRECONDITION, "host {host} offers only TLS 1.0 or 1.1; enable TLS 1.2 on it"),
                 "ACCOUNT_LOCKED",
                 row(
                         Code.FAILED_PRECONDITION,

@@ -22,10 +22,13 @@ final class ConnectionSequence {
     }
 
     private final LogonData logon;
+    private final int protocol;
     private Next next = Next.CONNECT_INITIAL;
     private Buffer unfinished = Buffer.buffer();
 
-    ConnectionSequence(LogonData logon) {
+    /** @param protocol the security protocol that the host has chosen */
+    ConnectionSequence(LogonData logon, int protocol) {
+        this.protocol = protocol;
         this.logon = logon;
     }
 
@@ -64,7 +67,7 @@ final class ConnectionSequence {
         try {
             if (next == Next.CONNECT_INITIAL && PacketEdits.isConnectInitial(packet)) {
                 next = Next.CLIENT_INFO;
-                return PacketEdits.connectInitial(packet, logon);
+                return PacketEdits.connectInitial(packet, logon, protocol);
             }
             if (next == Next.CLIENT_INFO && PacketEdits.isClientInfo(packet)) {
                 next = Next.CONFIRM_ACTIVE;

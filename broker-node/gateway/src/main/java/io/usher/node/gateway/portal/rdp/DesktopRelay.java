@@ -90,7 +90,6 @@ public final class DesktopRelay {
             admission
                     .open(CleanPath.token(message.getBytes()))
                     .compose(destination -> {
-                        sequence = Optional.of(new ConnectionSequence(destination.logon()));
                         filter = Optional.of(new TransferFilter(destination.blocked()));
                         return connector.connect(destination);
                     })
@@ -106,6 +105,7 @@ public final class DesktopRelay {
             return;
         }
         host = Optional.of(socket);
+        sequence = Optional.of(connected.sequence());
         browser.write(connected.answer());
         socket.handler(bytes -> forward(bytes, socket, browser));
         socket.exceptionHandler(cause -> broke("host_closed", cause));

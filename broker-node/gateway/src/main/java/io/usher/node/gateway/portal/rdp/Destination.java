@@ -4,6 +4,7 @@ import com.google.common.hash.HashCode;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.Transfer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,9 +14,15 @@ import java.util.Set;
  * @param ticket admits the client at that listener
  * @param certificate SHA-256 of the certificate that the session host must present, as reported by its agent
  * @param blocked what must not pass between the browser and the host
+ * @param nla empty to offer the host only TLS
  */
 public record Destination(
-        List<Address> addresses, String ticket, HashCode certificate, LogonData logon, Set<Transfer> blocked) {
+        List<Address> addresses,
+        String ticket,
+        HashCode certificate,
+        LogonData logon,
+        Set<Transfer> blocked,
+        Optional<NlaLogon> nla) {
     public Destination {
         addresses = List.copyOf(addresses);
         blocked = Set.copyOf(blocked);

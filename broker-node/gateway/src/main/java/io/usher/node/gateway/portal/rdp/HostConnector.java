@@ -3,6 +3,8 @@ package io.usher.node.gateway.portal.rdp;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.usher.node.config.Address;
+import io.usher.node.nla.HostHandshake;
+import io.usher.node.nla.WindowsDomain;
 import io.usher.node.rdp.FirstPacket;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.Sockets;
@@ -10,18 +12,25 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TrustOptions;
 import java.net.InetSocketAddress;
+import java.security.PublicKey;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Connects to session hosts: sends the ticket to the RDP listener, then starts TLS with a pinned certificate. */
+/**
+ * Connects to session hosts: sends the ticket to the RDP listener, starts TLS with a pinned certificate, and performs
+ * NLA if the host chooses it.
+ */
 public final class HostConnector {
     private static final int CONNECT_MILLIS = 5_000;
     /** A host that has not acknowledged data for this long is gone; the kernel alone would try for 15 minutes. */
@@ -34,19 +43,24 @@ public final class HostConnector {
     private static final int NEGOTIATED = 2;
     private static final int SELECTED_PROTOCOL = 15;
     private static final int TLS = 1;
+    private static final int NLA = 2;
 
     private final Vertx vertx;
     private final NetClient client;
+    private final HostAuthenticator authenticator;
 
     /**
-     * A connection on which the next byte is the first one inside TLS.
+     * A connection on which the next byte is the first one of the browser.
      *
      * @param answer the response for the browser
      */
-    record Connected(NetSocket socket, Buffer answer) {}
+    record Connected(NetSocket socket, Buffer answer, ConnectionSequence sequence) {}
 
-    /** Creates a connector. */
-    public HostConnector(Vertx vertx) {
+    private record HostCertificate(Buffer encoded, PublicKey key) {}
+
+    /** Creates a connector for the users of a Windows domain. */
+    public HostConnector(Vertx vertx, WindowsDomain domain) {
+        this.authenticator = new HostAuthenticator(vertx, domain);
         this.vertx = vertx;
         // Session hosts use self-signed certificates, so CA and host name checks are useless. The certificate is
         // compared with the fingerprint from the agent after the handshake, before any data is sent.
@@ -59,9 +73,10 @@ public final class HostConnector {
 
     Future<Connected> connect(Destination destination) {
         return open(destination.addresses())
-                .compose(socket -> negotiate(socket, destination.ticket())
-                        .compose(confirm -> socket.upgradeToSsl().map(secured -> checked(socket, confirm, destination)))
+                .compose(socket -> negotiate(socket, destination)
+                        .compose(confirm -> startTls(socket, confirm).map(confirm))
                         .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+                        .compose(confirm -> logOn(socket, confirm, destination))
                         .onFailure(cause -> socket.close()))
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RelayException
@@ -91,7 +106,8 @@ public final class HostConnector {
     }
 
     /** Returns the host's X.224 connection confirm. */
-    private static Future<Buffer> negotiate(NetSocket socket, String ticket) {
+    private static Future<Buffer> negotiate(NetSocket socket, Destination destination) {
+        boolean offersNla = destination.nla().isPresent();
         Promise<Buffer> confirmed = Promise.promise();
         Buffer confirm = Buffer.buffer();
         socket.exceptionHandler(confirmed::tryFail);
@@ -106,28 +122,60 @@ public final class HostConnector {
             }
             if (hasNegotiation
                     && confirm.getByte(NEGOTIATION) == NEGOTIATED
-                    && confirm.getIntLE(SELECTED_PROTOCOL) == TLS) {
+                    && (confirm.getIntLE(SELECTED_PROTOCOL) == TLS || (offersNla && isNla(confirm)))) {
                 confirmed.tryComplete(confirm);
             } else {
                 confirmed.tryFail(
-                        new RelayException("host_needs_client", "the host requires NLA or does not support TLS"));
+                        new RelayException("host_needs_client", "the host accepts none of the offered protocols"));
             }
         });
-        socket.write(Buffer.buffer(FirstPacket.offeringTls(ticket))).onFailure(confirmed::tryFail);
+        String ticket = destination.ticket();
+        socket.write(Buffer.buffer(offersNla ? FirstPacket.offeringTlsAndNla(ticket) : FirstPacket.offeringTls(ticket)))
+                .onFailure(confirmed::tryFail);
         return confirmed.future();
     }
 
-    private static Connected checked(NetSocket socket, Buffer confirm, Destination destination) {
+    private static boolean isNla(Buffer confirm) {
+        return confirm.getIntLE(SELECTED_PROTOCOL) == NLA;
+    }
+
+    /** CredSSP forbids resumed TLS sessions. A trust manager of its own gets a connection its own session cache. */
+    private static Future<Void> startTls(NetSocket socket, Buffer confirm) {
+        return isNla(confirm)
+                ? socket.upgradeToSsl(new ClientSSLOptions()
+                        .setHostnameVerificationAlgorithm("")
+                        .setTrustOptions(TrustOptions.wrap(HostHandshake.anyCertificate())))
+                : socket.upgradeToSsl();
+    }
+
+    private Future<Connected> logOn(NetSocket socket, Buffer confirm, Destination destination) {
+        HostCertificate certificate = checked(socket, destination);
+        // The browser's client has offered only TLS.
+        byte[] forBrowser = confirm.copy().setIntLE(SELECTED_PROTOCOL, TLS).getBytes();
+        Buffer answer = Buffer.buffer(
+                CleanPath.connected(forBrowser, certificate.encoded().getBytes()));
+        LogonData logon = destination.logon();
+        if (!isNla(confirm)) {
+            return Future.succeededFuture(new Connected(socket, answer, new ConnectionSequence(logon, TLS)));
+        }
+        NlaLogon nla = destination.nla().orElseThrow();
+        return authenticator
+                .authenticate(socket, certificate.key(), logon.account(), nla)
+                .map(account ->
+                        new Connected(socket, answer, new ConnectionSequence(logon.as(account, nla.password()), NLA)));
+    }
+
+    private static HostCertificate checked(NetSocket socket, Destination destination) {
         try {
-            byte[] certificate = socket.peerCertificates().get(0).getEncoded();
-            HashCode shown = Hashing.sha256().hashBytes(certificate);
+            Certificate certificate = socket.peerCertificates().get(0);
+            HashCode shown = Hashing.sha256().hashBytes(certificate.getEncoded());
             if (!shown.equals(destination.certificate())) {
                 throw new RelayException(
                         "host_certificate",
                         "expected the certificate with SHA-256 " + destination.certificate() + " at "
                                 + socket.remoteAddress() + ", as reported by the agent, found " + shown);
             }
-            return new Connected(socket, Buffer.buffer(CleanPath.connected(confirm.getBytes(), certificate)));
+            return new HostCertificate(Buffer.buffer(certificate.getEncoded()), certificate.getPublicKey());
         } catch (SSLPeerUnverifiedException | CertificateEncodingException e) {
             throw new RelayException("host_certificate", "the host presented no certificate: " + e.getMessage());
         }

@@ -1,14 +1,27 @@
 package io.usher.node.gateway.portal.rdp;
 
+import io.usher.node.nla.WindowsAccount;
+
 /**
  * The logon data that the gateway sends to a session host on behalf of the browser.
  *
+ * @param domain the Windows domain of the account; empty for none
  * @param account the user's name on the host
  * @param password the user's own or a one-time password; empty to have the host ask for it
  * @param commandLine of an application; empty for a desktop
  * @param keyboardLayout identifier of the layout as in Windows, such as 0x407 for German
  */
-public record LogonData(String account, String password, String commandLine, int keyboardLayout) {
+public record LogonData(String domain, String account, String password, String commandLine, int keyboardLayout) {
+
+    /** Without a domain, which xrdp would take for the name of a session type. */
+    public LogonData(String account, String password, String commandLine, int keyboardLayout) {
+        this("", account, password, commandLine, keyboardLayout);
+    }
+
+    /** The same with the credentials that the host has accepted through NLA. */
+    LogonData as(WindowsAccount accepted, String itsPassword) {
+        return new LogonData(accepted.domain(), accepted.user(), itsPassword, commandLine, keyboardLayout);
+    }
 
     /** Without the password. */
     @Override

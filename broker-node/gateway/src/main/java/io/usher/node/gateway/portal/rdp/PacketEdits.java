@@ -3,6 +3,7 @@ package io.usher.node.gateway.portal.rdp;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The three packets of the browser's RDP client that the gateway edits (MS-RDPBCGR 2.2.1.3, 2.2.1.11, 2.2.1.13.2). Each
@@ -26,6 +27,7 @@ final class PacketEdits {
     private static final int KEYBOARD_LAYOUT = 16;
     private static final int HIGH_COLOUR_DEPTH = 140;
     private static final int EARLY_CAPABILITIES = 144;
+    private static final int SELECTED_PROTOCOL = 212;
     private static final int WANTS_32_BIT = 0x0002;
 
     private static final int SEC_INFO_PKT = 0x0040;
@@ -46,15 +48,22 @@ final class PacketEdits {
         return packet.getUnsignedShort(MCS) == CONNECT_INITIAL;
     }
 
-    /** Sets the keyboard layout, and asks for 32-bit colour: at lower depths the browser client skews xrdp's image. */
-    static Buffer connectInitial(Buffer packet, LogonData logon) {
+    /**
+     * Sets the keyboard layout, and asks for 32-bit colour: at lower depths the browser client skews xrdp's image.
+     *
+     * @param protocol what the host has chosen, and expects to be repeated; the browser was told TLS in any case
+     */
+    static Buffer connectInitial(Buffer packet, LogonData logon, int protocol) {
         int key = packet.toString(StandardCharsets.ISO_8859_1).indexOf(CLIENT_KEY);
         int core = key + CLIENT_KEY.length() + 2;
         if (key < 0 || packet.getUnsignedShortLE(core) != CORE_DATA) {
             throw RelayException.malformed("core data in the MCS Connect Initial");
         }
+        // A setter would make a short packet longer.
+        Objects.checkFromIndexSize(core + SELECTED_PROTOCOL, Integer.BYTES, packet.length());
         int capabilities = packet.getUnsignedShortLE(core + EARLY_CAPABILITIES);
         return packet.setIntLE(core + KEYBOARD_LAYOUT, logon.keyboardLayout())
+                .setIntLE(core + SELECTED_PROTOCOL, protocol)
                 .setUnsignedShortLE(core + HIGH_COLOUR_DEPTH, 24)
                 .setUnsignedShortLE(core + EARLY_CAPABILITIES, capabilities | WANTS_32_BIT);
     }
@@ -74,7 +83,7 @@ final class PacketEdits {
         if ((flags & INFO_UNICODE) == 0 || rest > packet.length()) {
             throw RelayException.malformed("a Client Info with five Unicode strings");
         }
-        List<String> texts = List.of("", logon.account(), logon.password(), logon.commandLine(), "");
+        List<String> texts = List.of(logon.domain(), logon.account(), logon.password(), logon.commandLine(), "");
         Buffer info = packet.getBuffer(start, start + INFO_FLAGS)
                 .appendIntLE(logon.password().isEmpty() ? flags : flags | INFO_AUTOLOGON);
         texts.forEach(text -> info.appendUnsignedShortLE(2 * text.length()));

@@ -20,7 +20,10 @@ const FINAL = ["taken_over", "ending", "ended"];
 // Reasons of an end after which the desktop is probably still there.
 const PASSING = ["changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout"];
 // Reasons for which a Remote Desktop program gets further than the browser.
-const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons"];
+const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed"];
+
+// Reasons for which the user has to type a password, on another page.
+const FOR_A_PASSWORD = ["windows_password_needed", "windows_password_refused", "windows_password_expired"];
 
 // So long a host may take to report that a desktop has gone.
 const REPORTED = 3_000;
@@ -163,6 +166,10 @@ async function tellEnd(reason) {
   if (reason === "unauthenticated") {
     await offer(text("notConnected"), problem(reason), text("signIn"));
     location.assign("./");
+    await new Promise(() => {});
+  } else if (FOR_A_PASSWORD.includes(reason)) {
+    const { resource, session } = opening;
+    location.replace(`windows-password.html?${new URLSearchParams({ resource, ...session && { session } })}#${reason}`);
     await new Promise(() => {});
   } else if (FOR_A_PROGRAM.includes(reason)) {
     await offer(text("notConnected"), problem(reason), text("download"));

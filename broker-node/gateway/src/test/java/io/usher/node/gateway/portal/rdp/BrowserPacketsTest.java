@@ -32,6 +32,7 @@ class BrowserPacketsTest {
         Buffer sent = BrowserBytes.sequence().appendBuffer(keys);
         Buffer expected = connectInitial()
                 .setIntLE(CORE + 16, 0x407)
+                .setIntLE(CORE + 212, 2)
                 .setUnsignedShortLE(CORE + 140, 24)
                 .setUnsignedShortLE(CORE + 144, 2)
                 .appendBuffer(erectDomain())
@@ -56,7 +57,7 @@ class BrowserPacketsTest {
     void aPacketLargerThanAnyOfTheSequenceIsRefusedByItsHeader() {
         Buffer header = Buffer.buffer(new byte[] {3, 0, (byte) 0xff, (byte) 0xff});
 
-        assertThatThrownBy(() -> new ConnectionSequence(LOGON).pass(header)).isInstanceOf(RelayException.class);
+        assertThatThrownBy(() -> new ConnectionSequence(LOGON, 2).pass(header)).isInstanceOf(RelayException.class);
     }
 
     @Test
@@ -108,7 +109,7 @@ class BrowserPacketsTest {
     }
 
     private Buffer inPieces(byte[] bytes) {
-        ConnectionSequence sequence = new ConnectionSequence(LOGON);
+        ConnectionSequence sequence = new ConnectionSequence(LOGON, 2);
         Buffer passed = Buffer.buffer();
         int start = 0;
         while (start < bytes.length) {

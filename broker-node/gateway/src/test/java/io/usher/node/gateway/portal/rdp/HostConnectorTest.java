@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.HashCode;
 import io.usher.node.config.Address;
+import io.usher.node.nla.WindowsDomain;
 import io.usher.node.wire.OwnHostsFile;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
@@ -11,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class HostConnectorTest {
             Vertx vertx = Vertx.vertx();
             try (ServerSocket host = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.3"))) {
                 host.setSoTimeout(60_000);
-                HostConnector connector = new HostConnector(vertx);
+                HostConnector connector = new HostConnector(vertx, WindowsDomain.NONE);
                 OwnHostsFile.write("127.0.0.2 h1.test", "127.0.0.3 h1.test");
 
                 var unused = connector.connect(new Destination(
@@ -40,7 +42,8 @@ class HostConnectorTest {
                         "ticket",
                         HashCode.fromInt(0),
                         new LogonData("vera", "", "", 0),
-                        Set.of()));
+                        Set.of(),
+                        Optional.empty()));
 
                 try (Socket connection = host.accept()) {
                     assertThat(connection.getInputStream().read())

@@ -1,0 +1,119 @@
+package io.usher.node.gateway.portal.rdp;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.protobuf.ByteString;
+import io.usher.node.nla.CredSsp;
+import io.usher.node.nla.NlaClient;
+import io.usher.node.nla.NlaException;
+import io.usher.node.nla.WindowsAccount;
+import io.usher.node.nla.WindowsDomain;
+import io.usher.node.wire.Sockets;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.security.PublicKey;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs NLA on behalf of browsers. A password that was refused is not sent again, whatever reloads, reconnects and
+ * other tabs ask for, so that no account is locked. Thread-safe.
+ */
+final class HostAuthenticator {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostAuthenticator.class);
+
+    private static final long ANSWER_MILLIS = 25_000;
+    private static final int REMEMBERED_PASSWORDS = 50_000;
+
+    /** A KDC that hangs must leave the other worker threads to sign-ins. */
+    private static final int KERBEROS_THREADS = 16;
+
+    private final Vertx vertx;
+    private final NlaClient client;
+    private final WorkerExecutor kerberos;
+
+    /** Whether the latest attempt with a password ends in its refusal, by {@link NlaLogon#entry}. */
+    private final Cache<String, CompletableFuture<Boolean>> refusals =
+            CacheBuilder.newBuilder().maximumSize(REMEMBERED_PASSWORDS).build();
+
+    HostAuthenticator(Vertx vertx, WindowsDomain domain) {
+        this.vertx = vertx;
+        this.client = new NlaClient(domain);
+        this.kerberos = vertx.createSharedWorkerExecutor("kerberos", KERBEROS_THREADS);
+    }
+
+    /** Returns the account that the host has accepted, or fails with a {@link RelayException}. */
+    Future<WindowsAccount> authenticate(NetSocket socket, PublicKey hostKey, String user, NlaLogon logon) {
+        if (logon.password().isEmpty()) {
+            return Future.failedFuture(
+                    new RelayException("windows_password_needed", "the host requires NLA, and so a password"));
+        }
+        WindowsAccount account = client.account(user);
+        CompletableFuture<Boolean> isRefused = new CompletableFuture<>();
+        // Each attempt waits for the one before it.
+        CompletableFuture<Boolean> wasRefused = Objects.requireNonNullElseGet(
+                refusals.asMap().put(logon.entry(), isRefused), () -> CompletableFuture.completedFuture(false));
+        return Future.fromCompletionStage(wasRefused, vertx.getOrCreateContext())
+                .compose(refused -> refused
+                        ? Future.failedFuture(
+                                new NlaException(NlaException.Kind.WRONG_PASSWORD, "this password was refused before"))
+                        : kerberos.executeBlocking(
+                                () -> client.prepare(account, logon.password(), logon.host(), hostKey), false))
+                .compose(exchange -> run(exchange, socket, account, logon))
+                .map(account)
+                .andThen(result -> isRefused.complete(result.cause() instanceof NlaException known
+                        && known.kind() == NlaException.Kind.WRONG_PASSWORD))
+                .recover(cause ->
+                        Future.failedFuture(cause instanceof NlaException known ? forPage(known, account) : cause));
+    }
+
+    private Future<Void> run(CredSsp exchange, NetSocket socket, WindowsAccount account, NlaLogon logon) {
+        LOG.info("authenticating account='{}' at host={} with {}", account, logon.host(), exchange.mechanism());
+        Promise<Void> done = Promise.promise();
+        long timer = vertx.setTimer(
+                ANSWER_MILLIS, late -> done.tryFail(exchange.interrupted("the host did not answer in time")));
+        socket.exceptionHandler(cause -> done.tryFail(exchange.interrupted(Sockets.errorMessage(cause))));
+        socket.closeHandler(closed -> done.tryFail(exchange.interrupted("the host closed the connection")));
+        socket.handler(bytes -> {
+            try {
+                socket.write(buffer(exchange.receive(ByteString.copyFrom(bytes.getBytes()))));
+                if (exchange.isAuthenticated()) {
+                    socket.write(buffer(exchange.credentials(account, logon.password())));
+                    done.tryComplete();
+                }
+            } catch (NlaException e) {
+                done.tryFail(e);
+            }
+        });
+        socket.write(buffer(exchange.start()))
+                .onFailure(cause -> done.tryFail(exchange.interrupted(Sockets.errorMessage(cause))));
+        return done.future().andThen(result -> {
+            vertx.cancelTimer(timer);
+            socket.handler(null);
+        });
+    }
+
+    private static Buffer buffer(ByteString bytes) {
+        return Buffer.buffer(bytes.toByteArray());
+    }
+
+    /** The page tries none of these again by itself. */
+    private static RelayException forPage(NlaException failure, WindowsAccount account) {
+        String message = "account='" + account + "': " + failure.getMessage();
+        return switch (failure.kind()) {
+            case WRONG_PASSWORD -> new RelayException("windows_password_refused", message);
+            case PASSWORD_EXPIRED -> new RelayException("windows_password_expired", message);
+            case ACCOUNT_LOCKED -> new RelayException("account_locked", message);
+            case LOGON_DENIED -> new RelayException("windows_logon_denied", message);
+            case OUTDATED_HOST -> new RelayException("host_needs_client", message);
+            case FAILED -> new RelayException("nla_failed", message);
+        };
+    }
+}

@@ -1,0 +1,17 @@
+package io.usher.node.gateway.portal.rdp;
+
+/**
+ * What the gateway needs if a host chooses NLA.
+ *
+ * @param host its name or IP address; empty if that is not known
+ * @param password empty if the portal has to ask for it
+ * @param entry identifies the occasion on which the user typed the password
+ */
+public record NlaLogon(String host, String password, String entry) {
+
+    /** Without the password. */
+    @Override
+    public String toString() {
+        return "NlaLogon[" + host + "]";
+    }
+}

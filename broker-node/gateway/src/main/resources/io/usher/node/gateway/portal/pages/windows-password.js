@@ -1,0 +1,44 @@
+// Asks for the password of a host that requires NLA. A page of its own keeps it away from the RDP client.
+import { Refusal, call } from "./api.js";
+import { setTitle, showMessage } from "./branding.js";
+import { required } from "./elements.js";
+import { problem, text, translatePage } from "./texts.js";
+
+const REFUSALS = ["windows_password_refused", "windows_password_expired"];
+
+// The query is that of the desktop's page, and the fragment is the gateway's reason.
+const reason = location.hash.slice(1);
+const form = required("windows-form");
+const password = /** @type {HTMLInputElement} */ (required("password"));
+
+translatePage();
+setTitle(text("windowsTitle"));
+showMessage(required("advice"), problem(REFUSALS.includes(reason) ? reason : "windows_password_needed"));
+required("advice").classList.toggle("refusal", REFUSALS.includes(reason));
+
+form.onsubmit = (event) => {
+  event.preventDefault();
+  call("windows-password", { password: password.value })
+    .then(() => location.replace(`desktop.html${location.search}`), showProblem);
+};
+
+await call("visitor").then(showForm, showProblem);
+
+/** @param {{ user?: string }} visitor */
+function showForm({ user }) {
+  if (user) {
+    required("name").setAttribute("value", user);
+    required("sign-in").hidden = false;
+    password.focus();
+  } else {
+    location.replace("./");
+  }
+}
+
+/** @param {unknown} error */
+function showProblem(error) {
+  if (!(error instanceof Refusal)) {
+    throw error;
+  }
+  showMessage(required("problem"), problem(error.code));
+}
