@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import io.usher.core.command.CreateResource;
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -115,6 +117,36 @@ class RouteGrpcTest {
                 .getAssignment();
 
         assertThat(assignment.getRdpFile()).endsWith("alternate shell:s:/usr/bin/writer --new\r\n");
+    }
+
+    @Test
+    void startsAWindowsProgramAsARemoteAppOnlyOnAnAgentlessHost() {
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
+        api.resources().createResource(application("ledger", "\"C:\\My Apps\\ledger.exe\" /new"));
+        AssignSessionRequest request = request()
+                .setResource("resources/ledger")
+                .addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)
+                .build();
+        assertThat(api.sessions().assignSession(request).getAssignment().getRdpFile())
+                .doesNotContain("remoteapp");
+
+        api.hosts()
+                .updateHost(UpdateHostRequest.newBuilder()
+                        .setHost(Host.newBuilder().setName("hosts/h1").setAgentlessAddress("win1.example:3389"))
+                        .build());
+
+        assertThat(api.sessions()
+                        .assignSession(request)
+                        .getAssignment()
+                        .getRdpFile()
+                        .lines())
+                .endsWith(
+                        "remoteapplicationmode:i:1",
+                        "remoteapplicationprogram:s:C:\\My Apps\\ledger.exe",
+                        "remoteapplicationcmdline:s:/new",
+                        "remoteapplicationname:s:ledger",
+                        "disableremoteappcapscheck:i:1",
+                        "alternate shell:s:rdpinit.exe");
     }
 
     @Test
