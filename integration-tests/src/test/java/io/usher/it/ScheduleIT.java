@@ -23,7 +23,11 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CreateScheduleRequest;
 import io.usher.proto.v1.GetScheduleRequest;
 import io.usher.proto.v1.GetSessionRequest;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListActionsRequest;
+import io.usher.proto.v1.ListHostsRequest;
+import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.RequestActionsRequest;
 import io.usher.proto.v1.Schedule;
@@ -66,7 +70,7 @@ class ScheduleIT {
         Waiting.until("its time to come", LIMIT, () -> System.currentTimeMillis() >= start);
         cluster.killPrimary();
 
-        Waiting.until("all steps to be done", LIMIT, () -> {
+        Waiting.until("all steps of both batches to be done", LIMIT, () -> {
             Schedule schedule = ask(
                             client,
                             ScheduleServiceGrpc.getGetScheduleMethod(),
@@ -75,8 +79,13 @@ class ScheduleIT {
                                     .build())
                     .getSchedule();
             return schedule.getStepsDone() == STEPS
+                    && schedule.getBatchNumber() == 0
                     && schedule.getLatestStartTime().equals(schedule.getStartTime());
         });
+        assertThat(ask(client, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
+                        .getHostsList())
+                .extracting(Host::getLogonControl)
+                .containsExactly(LogonControl.LOGON_CONTROL_DRAIN, LogonControl.LOGON_CONTROL_DRAIN);
         Waiting.until("alice to be logged off", LIMIT, () -> host.users().isEmpty());
         assertThat(host.messages())
                 .as("what alice was shown, at the start and before it")
@@ -129,6 +138,7 @@ class ScheduleIT {
         return Schedule.newBuilder()
                 .setPool("pools/" + Farm.POOL)
                 .setStartTime(Timestamps.fromMillis(start))
+                .setBatchSize(1)
                 .addSteps(step(-1, Schedule.Action.ACTION_MESSAGE).setText("in a moment"))
                 .addSteps(step(0, Schedule.Action.ACTION_MESSAGE)
                         .setTitle("Tonight")
@@ -156,8 +166,8 @@ class ScheduleIT {
     private static FleetHost hostWithAliceOn(CheckedRun run) {
         RecordingClient client = run.client();
         Farm.setUp(client, Pool.newBuilder());
-        HostFleet fleet = run.hosts(new HostFleet.Shape(1, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 1);
+        HostFleet fleet = run.hosts(new HostFleet.Shape(2, Farm.POOL, 10));
+        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
         Assignment assignment = ask(
                         client,
                         SessionServiceGrpc.getAssignSessionMethod(),
