@@ -49,6 +49,39 @@ async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   await confirm(page, "Cancel");
 }
 
+async function aScheduleIsEditedToTakeAHostAtATime(page) {
+  await visit(page, "Schedules");
+  await button(page, "Edit schedule patch").click();
+  await dialog(page).getByText("No changes yet.").waitFor();
+  const steps = page.getByLabel("Steps", { exact: true });
+  assert.equal(await steps.inputValue(), "-15m=drain\n1h=enable");
+  await steps.fill("soon=reboot");
+  await dialog(page).getByText("“soon=reboot” is not a step").waitFor();
+  await steps.fill("0s=drain-until-restart\n20m=reboot\n0s=message:We restart at 03:50.");
+  await page.getByLabel("Time of day").fill("03:30");
+  await page.getByLabel("Hosts at a time").fill("101");
+  await dialog(page).getByText("The change cannot be applied.").waitFor();
+  await page.getByLabel("Hosts at a time").fill("1");
+  await dialog(page).getByText("Dry run passed.").waitFor();
+  await dialog(page).getByText(/usher schedule update patch --cron='30 3 \* \* 0' .+ --batch-size=1 --etag=/).waitFor();
+  await fitsEverywhere(page, "schedule-dialog");
+  await confirm(page, "Save");
+  await row(page, "patch").getByText("Every Sunday at 03:30").waitFor();
+  const { schedule } = await site.call("ScheduleService/GetSchedule", { name: "schedules/patch" });
+  assert.deepEqual([schedule.batchSize, ...schedule.steps.map(({ offset }) => offset)], [1, "0s", "0s", "1200s"]);
+
+  await site.call("ScheduleService/CreateSchedule", {
+    scheduleId: "running",
+    schedule: {
+      pool: schedule.pool, startTime: new Date().toISOString(), batchSize: 2,
+      steps: [{ offset: "0s", action: "ACTION_ENABLE" }, { offset: "3600s", action: "ACTION_ENABLE" }]
+    }
+  });
+  await row(page, "running").getByText(/Batch 1: \S+, \S+$/).waitFor();
+  assert.equal(await button(page, "Edit schedule running").count(), 0);
+  await fitsEverywhere(page, "schedules");
+}
+
 async function aStoppedGatewayIsRemoved(page) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
   const gateway = {
@@ -117,8 +150,8 @@ await withBrowser(async (browser) => {
   const page = await newPage(browser);
   await page.goto(address);
   for (const story of [
-    aPoolIsEditedWithoutOverwritingAColleague, aStoppedGatewayIsRemoved, theBrandingIsPreviewedAndSaved,
-    onlyAWholeBackupIsSaved
+    aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aStoppedGatewayIsRemoved,
+    theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved
   ]) {
     await story(page).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

@@ -17,6 +17,7 @@ import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
 import { edit, publish, withdraw } from "./publish.js";
 import { grantRole, revokeRole } from "./roles.js";
+import { editSchedule } from "./schedule-form.js";
 import { commandLine } from "./shell.js";
 import { signOut, unlock } from "./sign-ins.js";
 
@@ -39,6 +40,12 @@ const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "
 const lab = { ...listedPools.find(({ name }) => name === "pools/lab"), lingerTimeout: null, disconnectedTimeout: null };
 const inherited = { maxSessionsPerHost: 250, disconnectedTimeout: 0, lingerTimeout: 0 };
 const timedLab = { ...lab, etag: "", maxSessionsPerHost: 7, disconnectedTimeout: 28800, lingerTimeout: 0 };
+
+const daily = {
+  name: "schedules/daily", etag: "", pool: "pools/office", startTime: null, recurrence: "0 2 * * *",
+  timeZone: "Europe/Berlin", steps: [{ offset: -900, action: "ACTION_DRAIN", text: "" }], batchSize: 0,
+  allowBelowMinimum: false
+};
 
 const unbranded = { title: "", logo: "", color: "", signInNotice: "", helpDesk: "", etag: "" };
 
@@ -86,6 +93,14 @@ const FORMS = [
   [plan(pools), { id: "once", moment: "2026-07-01T22:30", work: "restart", text: `a: ${AWKWARD}`, below: true }],
   [plan(pools), { id: "monthly", pool: "pools/lab", repeat: "6#1", time: "03:05", work: "log-off", below: true }],
   [plan(pools), { id: "daily", repeat: "*" }],
+  [plan(pools), { id: "rolling", repeat: "0", work: "restart", batch: "2" }],
+  [editSchedule(daily, pools), {
+    pool: "pools/lab", repeat: "cron", cron: "30 22 * * 1-5", zone: "Asia/Tokyo", batch: "3", below: true,
+    steps: `2h=enable\n\n-90s = drain\n0s=message:a: ${AWKWARD}\n1500ms=log-off`
+  }],
+  [editSchedule({ ...daily, batchSize: 3, allowBelowMinimum: true }, pools),
+    { repeat: "once", moment: "2026-07-01T22:30", batch: "", below: false }],
+  [editSchedule({ ...daily, recurrence: "", startTime: Date.parse("2026-07-01T20:30Z") }, pools), { repeat: "6#1" }],
   [dropSchedule({ name: "schedules/night" })],
   [setRule(site), { id: "full" }],
   [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", minutes: "0", pool: "pools/lab" }],

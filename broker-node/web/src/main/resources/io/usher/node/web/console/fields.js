@@ -32,9 +32,9 @@ export function controls(fields) {
   });
 }
 
-function controlOf({ kind = "text", choices, least = 0 }, value, attributes) {
+function controlOf({ kind = "text", choices, least = 0, rows = 3 }, value, attributes) {
   switch (kind) {
-    case "lines": return element("textarea", { ...attributes, rows: 3, dir: "auto" }, value);
+    case "lines": return element("textarea", { ...attributes, rows, dir: "auto" }, value);
     case "flag": return element("input", { ...attributes, type: "checkbox", checked: value });
     case "number": return element("input", { ...attributes, type: "number", min: least, value });
     case "png": return element("input", { ...attributes, type: "file", accept: "image/png" });

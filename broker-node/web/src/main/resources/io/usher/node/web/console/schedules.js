@@ -4,14 +4,16 @@ import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
 import { dropSchedule, plan, repetition } from "./plan.js";
+import { editSchedule } from "./schedule-form.js";
 import { dayAndTime, id, sentence, span, word } from "./words.js";
 
 const COLUMNS = [
   { head: "Schedule", cell: ({ name }) => id(name) },
   { head: "Pool", cell: ({ pool }) => element("a", { href: link({ pool: id(pool) }) }, id(pool)) },
+  { head: "Hosts at a time", cell: ({ batchSize }) => batchSize || "all" },
   { head: "When", cell: repetition },
   { head: "Steps", kind: "time", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
-  { head: "Next run", cell: progress }
+  { head: "Next run", kind: "wrapped", cell: progress }
 ];
 
 export function read() {
@@ -19,7 +21,9 @@ export function read() {
 }
 
 export function show({ schedules, nextPageToken }, { pools }) {
-  const buttons = offers("ScheduleService/DeleteSchedule", (schedule) => offer("Remove", dropSchedule(schedule)));
+  const buttons = offers("ScheduleService/DeleteSchedule", (schedule) => [
+    !isUnderWay(schedule) && offer("Edit", editSchedule(schedule, pools)), offer("Remove", dropSchedule(schedule))
+  ]);
   return [
     heading("Schedules", pools.length > 0 && offer("Schedule maintenance", plan(pools), "primary")),
     element("div", { class: "card" },
@@ -35,12 +39,19 @@ function step({ offset, action }) {
   return element("li", null, word("Schedule.Action", action), " ", element("span", { class: "remark" }, time));
 }
 
-function progress({ latestStartTime, givenUp, stepsDone, steps, nextStartTimes: [next], warnings }) {
-  const isUnderWay = latestStartTime && !givenUp && stepsDone < steps.length;
+function isUnderWay({ latestStartTime, givenUp, stepsDone, steps, batchNumber }) {
+  return Boolean(latestStartTime) && !givenUp && (stepsDone < steps.length || batchNumber > 0);
+}
+
+function progress(schedule) {
+  const { latestStartTime, givenUp, stepsDone, steps, batchNumber, batchHosts, warnings } = schedule;
+  const [next] = schedule.nextStartTimes;
+  const stage = stepsDone < steps.length ? `${stepsDone} of ${steps.length} steps done` : "waiting for its hosts";
+  const batch = batchNumber > 0 && element("div", null, `Batch ${batchNumber}: ${batchHosts.map(id).join(", ")}`);
   return [
-    isUnderWay && state("warning", `in progress, ${stepsDone} of ${steps.length} steps done`),
+    isUnderWay(schedule) && [state("warning", `in progress, ${stage}`), batch],
     givenUp && state("bad", `abandoned the run of ${dayAndTime(latestStartTime)}`),
-    next ? dayAndTime(next) : !isUnderWay && "never",
+    (next || !isUnderWay(schedule)) && element("div", null, next ? dayAndTime(next) : "never"),
     warnings.map((text) => element("p", null, state("warning", sentence(text))))
   ];
 }
