@@ -144,7 +144,9 @@ has_tool() {
     fonts-dejavu-core) [[ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ]] ;;
     systemd) [[ -x /lib/systemd/systemd ]] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null ;;
-    samba-*) dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed ;;
+    samba-* | python3-* | gss-ntlmssp)
+      dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed
+      ;;
     # One that apt knows of, since Usher's package depends on it.
     packaged-jre) dpkg-query --show --showformat '${db:Status-Status} ${Provides}\n' |
       grep '^installed .*java17-runtime-headless' >/dev/null ;;

@@ -3,30 +3,46 @@ package io.usher.it.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.usher.it.SiteExtension;
+import io.usher.it.browser.BrowserScript;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
 import io.usher.node.gateway.directory.Person;
+import io.usher.node.nla.NlaClient;
+import io.usher.node.nla.NlaException;
+import io.usher.node.nla.WindowsDomain;
+import io.usher.node.pki.Authority;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway's client for directories, against Samba. */
+/** A gateway's clients for directories and for Kerberos, against Samba. */
 class ActiveDirectoryIT {
     private static final String INITIAL = "Welcome-2-Bremen";
     private static final String CHOSEN = "Größer-als-8";
+
+    @RegisterExtension
+    private final SiteExtension site = new SiteExtension();
 
     @TempDir
     private Path folder;
 
     @Test
-    void aNewEmployeeReplacesTheInitialPassword() throws Exception {
+    void aNewEmployeeReplacesTheInitialPasswordAndOpensWindowsDesktops() throws Exception {
+        BrowserScript.assumeTools();
+        String controller;
         try (Samba samba = new Samba(folder);
                 Directory directory = open(samba.yamlWithAccount());
                 Directory withoutAccount = open(samba.yamlWithBindAs())) {
             samba.tool("user create vera " + INITIAL + " --must-change-at-next-login");
 
             assertThat(directory.check("vera", "a guess", CHOSEN, name -> {})).isEmpty();
+            assertThat(catchThrowableOfType(NlaException.class, () -> mechanism(samba.address(), INITIAL))
+                            .kind())
+                    .isEqualTo(NlaException.Kind.PASSWORD_EXPIRED);
             assertThat(expiry(directory, "").isChangeable()).isTrue();
             assertThat(expiry(withoutAccount, CHOSEN).isChangeable()).isFalse();
             assertThat(expiry(directory, "abc").refusal()).contains("too short");
@@ -37,7 +53,23 @@ class ActiveDirectoryIT {
                     .contains("vera");
             assertThat(withoutAccount.check("vera", CHOSEN).orElseThrow().groups())
                     .contains("Domain Users");
+
+            assertThat(mechanism(samba.address(), CHOSEN)).startsWith("NTLM (the KDC has no ticket for TERMSRV/win1");
+            new WindowsStory(site, samba).tell(CHOSEN);
+            controller = samba.address();
         }
+        assertThat(mechanism(controller, CHOSEN)).startsWith("NTLM (no KDC was reached");
+    }
+
+    /** Returns how vera would authenticate at a host that is not in the domain. */
+    private static String mechanism(String controller, String password) throws NlaException {
+        NlaClient client = new NlaClient(new WindowsDomain("corp.example", List.of(controller)));
+        return client.prepare(
+                        client.account("vera"),
+                        password,
+                        "win1",
+                        Authority.newKeys().getPublic())
+                .mechanism();
     }
 
     private static ExpiredPasswordException expiry(Directory directory, String newPassword) {

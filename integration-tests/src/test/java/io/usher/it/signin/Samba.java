@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Samba as the Active Directory of corp.example, with LDAP alone. It has the search account "usher". */
+/** Samba as the Active Directory of corp.example, with LDAP and Kerberos. It has the search account "usher". */
 final class Samba implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int LDAPS_PORT = 636;
@@ -40,7 +40,7 @@ final class Samba implements AutoCloseable {
                 realm = CORP.EXAMPLE
                 workgroup = CORP
                 server role = active directory domain controller
-                server services = ldap
+                server services = ldap, kdc
                 interfaces = ADDRESS/8
                 bind interfaces only = yes
                 tls certfile = FOLDER/server.crt
@@ -67,6 +67,10 @@ final class Samba implements AutoCloseable {
                 List.of(server, "--interactive", "--model=single", "--configfile=" + configuration()),
                 new InetSocketAddress(address, LDAPS_PORT),
                 folder.resolve("samba.log"));
+    }
+
+    String address() {
+        return address;
     }
 
     private Path configuration() {

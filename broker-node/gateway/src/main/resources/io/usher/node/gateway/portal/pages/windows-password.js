@@ -16,11 +16,11 @@ setTitle(text("windowsTitle"));
 showMessage(required("advice"), problem(REFUSALS.includes(reason) ? reason : "windows_password_needed"));
 required("advice").classList.toggle("refusal", REFUSALS.includes(reason));
 
-form.onsubmit = (event) => {
+form.addEventListener("submit", (event) => {
   event.preventDefault();
   call("windows-password", { password: password.value })
     .then(() => location.replace(`desktop.html${location.search}`), showProblem);
-};
+});
 
 await call("visitor").then(showForm, showProblem);
 
