@@ -15,10 +15,11 @@ import java.util.stream.Collectors;
  * Runs the {@code usher} command with JSON output. It runs in this JVM: the stories poll with it, and a process for
  * each call would take one of two cores from the desktops.
  */
-final class CommandLine {
+public final class CommandLine {
     private final String servers;
 
-    CommandLine(List<Endpoint> brokers) {
+    /** Creates a command line for the brokers of a site. */
+    public CommandLine(List<Endpoint> brokers) {
         this.servers = brokers.stream().map(Endpoint::address).collect(Collectors.joining(","));
     }
 
@@ -39,7 +40,7 @@ final class CommandLine {
     }
 
     /** Runs one command and returns what it printed. */
-    String run(String... arguments) {
+    public String run(String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add("--server=" + servers);
         // Real desktops keep a small machine busy; a slow answer is no failure here.

@@ -156,6 +156,11 @@ public final class DesktopLab implements AutoCloseable {
         return startClient(user, List.of(file.toString()), 0);
     }
 
+    /** Starts a client with these arguments in this machine's network, where the portals are. */
+    DesktopClient openOnLoopback(LabUser user, List<String> arguments) {
+        return startClient(client.intoAllButItsNetwork(), user, arguments, 0);
+    }
+
     LabMachine clientMachine() {
         return client;
     }
@@ -166,9 +171,18 @@ public final class DesktopLab implements AutoCloseable {
         return startClient(user, target, place);
     }
 
+    /** Returns the file with the output of a user's RDP clients. */
+    Path clientLog(LabUser user) {
+        return clientHome().resolve("client-" + user.name() + ".out");
+    }
+
     private DesktopClient startClient(LabUser user, List<String> target, int place) {
-        Path log = directory.resolve("client").resolve("client-" + user.name() + ".out");
-        List<String> command = new ArrayList<>(List.of(
+        return startClient(client.inside(List.of()), user, target, place);
+    }
+
+    private DesktopClient startClient(List<String> prefix, LabUser user, List<String> target, int place) {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(
                 "env",
                 "DISPLAY=" + DISPLAY,
                 "HOME=" + directory.resolve("client"),
@@ -183,7 +197,7 @@ public final class DesktopLab implements AutoCloseable {
                 "/cert:ignore",
                 "/size:" + WINDOW_WIDTH + "x" + WINDOW_HEIGHT,
                 "/window-position:" + place * WINDOW_WIDTH + "x0"));
-        OsProcess process = client.startProgram("xfreerdp of " + user.name(), command, log);
+        OsProcess process = OsProcess.start("xfreerdp of " + user.name(), command, clientLog(user));
         DesktopClient opened = new DesktopClient(process);
         clients.add(opened);
         return opened;

@@ -44,6 +44,7 @@ class PortalIT {
     private static final LabUser ALICE = LabUser.of("alice", 1);
     private static final LabUser BOB = LabUser.of("bob", 2);
     private static final LabUser CAROL = LabUser.of("carol", 3);
+    private static final LabUser DAVE = LabUser.of("dave", 4);
     /** No host knows it, so that only a one-time password lets bob in. */
     private static final String PROVIDER_PASSWORD = "known to the provider alone";
 
@@ -91,19 +92,26 @@ class PortalIT {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void peopleSignInEachWayWorkInTheTabAndComeBackAfterGatewayAndPrimaryAreLost() throws Exception {
         Nginx.assumeInstalled();
-        Stage stage = startSite(List.of(ALICE, BOB, CAROL));
+        Stage stage = startSite(List.of(ALICE, BOB, CAROL, DAVE));
         DesktopHost plain = addHostWithoutHelper(stage);
         changeAccounts(stage.host(), "echo 'alice:" + INITIAL_PASSWORD + "' | chpasswd && chage --lastday 0 alice");
         changeAccounts(plain, "userdel alice");
         TestProvider provider =
                 test.keep(TestProvider.start("127.0.0.1", test.folder())).user("bob", PROVIDER_PASSWORD);
         String signIn = waysToSignIn(provider);
-        String tls = TestCertificate.of("127.0.0.1", test.folder()).yaml();
+        TestCertificate certificate = TestCertificate.of("127.0.0.1", test.folder());
+        String tls = certificate.yaml();
         List<RunningPortal> gateways = List.of(
                 stage.portals().start("g1", tls, signIn),
                 stage.portals().start("g2", tls + "proxies: [" + Nginx.ADDRESS + "]\n", signIn));
         Nginx proxy = test.keep(Nginx.start(
                 test.folder(), "https://127.0.0.1:" + gateways.get(1).port(), "$host:$server_port"));
+        new TunnelStory(stage.lab(), stage.site(), stage.host(), DAVE)
+                .tell(new TunnelStory.Gateways(
+                        stage.portals().start("g3", tls, signIn),
+                        gateways.get(1),
+                        proxy.port(),
+                        certificate.authority()));
 
         Map<String, Object> facts = new TreeMap<>(facts(stage, gateways));
         facts.put("initialPassword", INITIAL_PASSWORD);

@@ -74,6 +74,10 @@ public final class Nginx implements AutoCloseable {
         return new Nginx(port, ServerPrograms.listening(command, port, parent.resolve("nginx.log")));
     }
 
+    public int port() {
+        return port;
+    }
+
     /** Where browsers open it, with a slash at the end. */
     public String url() {
         return "https://127.0.0.1:" + port + "/";

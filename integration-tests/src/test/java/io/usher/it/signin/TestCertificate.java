@@ -61,7 +61,8 @@ public record TestCertificate(Path folder, SSLContext context) {
         return "certificate: " + folder.resolve("server.crt") + "\nkey: " + folder.resolve("server.key") + "\n";
     }
 
-    Path authority() {
+    /** The certificate of its CA. */
+    public Path authority() {
         return folder.resolve("ca.crt");
     }
 }

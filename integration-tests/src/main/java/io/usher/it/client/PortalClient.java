@@ -1,0 +1,72 @@
+package io.usher.it.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+
+/** Makes the requests of the portal's pages, without a browser. */
+public final class PortalClient {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final String origin;
+    private final HttpClient http;
+
+    /** Creates a client of a portal on loopback, whose certificate the context trusts. */
+    public PortalClient(int port, SSLContext tls) {
+        this.origin = "https://127.0.0.1:" + port;
+        this.http = HttpClient.newBuilder()
+                .sslContext(tls)
+                .cookieHandler(new CookieManager())
+                .build();
+    }
+
+    /** Signs in with a password. */
+    public void signIn(String user, String password) throws IOException, InterruptedException {
+        post("/api/sign-in", Map.of("user", user, "password", password));
+    }
+
+    /** Signs in with a link of {@code usher console}. */
+    public void signInWithLink(String link) throws IOException, InterruptedException {
+        post("/api/sign-in-link", Map.of("token", link.substring(link.indexOf('=') + 1)));
+    }
+
+    /** Returns the text of a resource's .rdp file. */
+    public String rdpFile(String resource) throws IOException, InterruptedException {
+        return post("/api/rdp-file", Map.of("resource", resource))
+                .required("file")
+                .asText();
+    }
+
+    /** Returns the token in an .rdp file. */
+    public static String token(String rdpFile) {
+        String setting = "gatewayaccesstoken:s:";
+        return rdpFile.lines()
+                .filter(line -> line.startsWith(setting))
+                .map(line -> line.substring(setting.length()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("expected a file that leads through the gateway"));
+    }
+
+    private JsonNode post(String path, Map<String, String> body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(origin + path))
+                .timeout(LIMIT)
+                .header("origin", origin)
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
+                .build();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(path + " answered " + response.statusCode() + ": " + response.body());
+        }
+        return JSON.readTree(response.body());
+    }
+}

@@ -1,0 +1,5 @@
+/** Measures RD Gateway tunnels beside HAProxy: {@code scripts/bench --tunnel}. */
+@NullMarked
+package io.usher.it.tunnel;
+
+import org.jspecify.annotations.NullMarked;
