@@ -254,13 +254,14 @@ class HostFeaturesIT {
 
         site.change(
                 "schedule create tonight --pool=office --at=" + Instant.now().truncatedTo(ChronoUnit.SECONDS)
-                        + " --step=0s=drain-until-restart --step=1s=log-off --step=2s=reboot",
+                        + " --batch-size=1 --step=0s=drain-until-restart --step=1s=log-off --step=2s=reboot",
                 "schedule delete tonight --yes");
 
         site.awaitEnd(ALICE, h1, desktop);
         for (DesktopHost host : List.of(h1, h2)) {
             Waiting.until("the reboot command has run", LIMIT, () -> Files.exists(TrialSite.rebootMark(host)));
             site.awaitHost(host, "is closed", found -> !isOpen(found));
+            site.awaitHost(host.equals(h1) ? h2 : h1, "is open meanwhile", HostFeaturesIT::isOpen);
             site.restartAgent(host, "");
             site.awaitHost(host, "is open again", HostFeaturesIT::isOpen);
         }
