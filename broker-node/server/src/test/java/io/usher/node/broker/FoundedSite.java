@@ -267,6 +267,7 @@ final class FoundedSite implements AutoCloseable {
                 base.pingInterval(),
                 Optional.empty(),
                 base.notifications(),
+                List.of(),
                 base.logLevel()));
         starts.add(start);
         return start;

@@ -49,6 +49,7 @@ class KeptStoreTest {
                 base.pingInterval(),
                 base.monitoring(),
                 base.notifications(),
+                List.of(),
                 base.logLevel());
     }
 

@@ -160,6 +160,7 @@ public final class LoneBroker implements AutoCloseable {
                 Duration.ofSeconds(1),
                 Optional.of(new Address("127.0.0.1", ports.get(3))),
                 ServerConfig.Notifications.NONE,
+                List.of(),
                 LogThreshold.WARN);
     }
 
@@ -186,6 +187,7 @@ public final class LoneBroker implements AutoCloseable {
                 first.pingInterval(),
                 Optional.empty(),
                 first.notifications(),
+                List.of(),
                 first.logLevel());
     }
 

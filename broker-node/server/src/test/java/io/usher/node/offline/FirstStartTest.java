@@ -58,6 +58,7 @@ class FirstStartTest {
                 config.pingInterval(),
                 config.monitoring(),
                 config.notifications(),
+                List.of(),
                 config.logLevel());
 
         assertThatThrownBy(() -> FirstStart.prepare(other)).hasMessageContaining("found broker b1 of site test");

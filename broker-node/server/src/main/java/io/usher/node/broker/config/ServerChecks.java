@@ -7,8 +7,10 @@ import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OwnCertificates;
 import io.usher.node.config.option.Settings;
 import io.usher.node.config.option.ValueOrigin;
+import io.usher.node.power.DriverSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ final class ServerChecks {
         settings.find(ServerOptions.PEERS).ifPresent(this::peers);
         checks.readable(ServerOptions.NOTIFICATIONS_WEBHOOK);
         oneReceiver();
+        settings.find(ServerOptions.POWER_DRIVERS).ifPresent(this::distinctDrivers);
         settings.find(ServerOptions.JOIN).ifPresent(this::join);
     }
 
@@ -127,6 +130,18 @@ final class ServerChecks {
                     "a port of at most " + PeerBroker.HIGHEST_API_PORT
                             + ", since the next two ports are for other brokers unless peers names others",
                     Integer.toString(last.get().port()));
+        }
+    }
+
+    private void distinctDrivers(List<DriverSettings> drivers) {
+        Set<String> names = new HashSet<>();
+        for (DriverSettings driver : drivers) {
+            if (!names.add(driver.name())) {
+                complaints.add(
+                        settings.place(ServerOptions.POWER_DRIVERS),
+                        ServerOptions.POWER_DRIVERS.key() + ": two drivers are named " + driver.name()
+                                + "; rename one");
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.usher.node.broker.config;
 
 import io.usher.node.config.Address;
 import io.usher.node.config.TlsFiles;
+import io.usher.node.power.DriverSettings;
 import io.usher.node.telemetry.LogThreshold;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param pingInterval how often agents are told to ping
  * @param monitoring where metrics are served; empty for nowhere
  * @param notifications where notifications are delivered
+ * @param drivers how the machines of hosts are started and stopped
  * @param logLevel how much is logged
  */
 public record ServerConfig(
@@ -40,7 +42,12 @@ public record ServerConfig(
         Duration pingInterval,
         Optional<Address> monitoring,
         Notifications notifications,
+        List<DriverSettings> drivers,
         LogThreshold logLevel) {
+
+    public ServerConfig {
+        drivers = List.copyOf(drivers);
+    }
 
     /**
      * How callers are identified.

@@ -16,6 +16,7 @@ import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.files.WebhookFile;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.power.DriverSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ public final class ServerConfiguration implements Configuration<ServerConfig> {
         }
     }
 
-    /** A broken notification script must not keep the broker from serving the site. */
+    /** A broken notification script or power driver must not keep the broker from serving the site. */
     @Override
     public List<String> doubts(Settings settings) {
         Optional<String> script = settings.find(ServerOptions.NOTIFICATIONS_SCRIPT)
@@ -92,7 +93,12 @@ public final class ServerConfiguration implements Configuration<ServerConfig> {
         Optional<String> issuer = settings.find(OidcOptions.ISSUER)
                 .flatMap(OidcSettings::issuerProblem)
                 .map(problem -> OidcOptions.ISSUER.key() + " " + problem);
-        return Stream.concat(script.stream(), issuer.stream()).toList();
+        Stream<String> drivers = drivers(settings).stream()
+                .flatMap(driver -> driver.kind().program().flatMap(Programs::problem).stream()
+                        .map(problem -> "power driver " + driver.name() + " cannot be run: " + problem));
+        return Stream.of(script.stream(), issuer.stream(), drivers)
+                .flatMap(doubts -> doubts)
+                .toList();
     }
 
     private static ServerConfig config(Settings settings) {
@@ -119,7 +125,12 @@ public final class ServerConfiguration implements Configuration<ServerConfig> {
                 new ServerConfig.Notifications(
                         settings.find(ServerOptions.NOTIFICATIONS_WEBHOOK),
                         settings.find(ServerOptions.NOTIFICATIONS_SCRIPT)),
+                drivers(settings),
                 settings.get(ServerOptions.LOG_LEVEL));
+    }
+
+    private static List<DriverSettings> drivers(Settings settings) {
+        return settings.find(ServerOptions.POWER_DRIVERS).orElse(List.of());
     }
 
     private static ServerConfig.Security security(Settings settings) {

@@ -4,6 +4,7 @@ import io.usher.node.config.Address;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
+import io.usher.node.power.DriverSettings;
 import io.usher.node.telemetry.LogThreshold;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -233,6 +234,15 @@ final class ServerOptions {
             "standard input and a readable message in NOTIFICATION_TEXT. It must exit with status 0",
             "within 10 s.");
 
+    static final Option<List<DriverSettings>> POWER_DRIVERS = Option.optional(
+            "power.drivers",
+            new ListType<>(new DriverType()),
+            "[{name: office, wake-on-lan: '10.0.5.255:9'}]",
+            "Drivers that start, stop and reset the machines of hosts. Each has a name and one of libvirt",
+            "(a URI), wake-on-lan (a broadcast address) and script (a program). Optional keys are timeout",
+            "(30s for each call), concurrency (4 calls at a time) and, for libvirt, snapshot (clean). Use",
+            "the same list on every broker, since the current primary calls them.");
+
     static final Option<LogThreshold> LOG_LEVEL = Option.withDefault(
             "log.level",
             OptionTypes.LOG_LEVEL,
@@ -274,6 +284,7 @@ final class ServerOptions {
             HTTP_LISTEN,
             NOTIFICATIONS_WEBHOOK,
             NOTIFICATIONS_SCRIPT,
+            POWER_DRIVERS,
             LOG_LEVEL);
 
     /** The token options are listed after the certificate options. */
