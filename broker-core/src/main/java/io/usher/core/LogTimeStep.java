@@ -9,6 +9,7 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.HourlyUse;
 import io.usher.core.model.pool.UsageHistory;
+import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.Enrollment;
@@ -26,7 +27,8 @@ import java.util.Optional;
 /**
  * Adapts the state when log time is set. A step back moves every time that would then lie in the future, so that
  * leases, sign-ins and tokens keep the time that they had left, and nothing that has expired is valid again. A step
- * forward counts as time that has passed, except for the leases of sessions, on which hosts rely.
+ * forward counts as time that has passed, except for the leases of sessions and the permits to stop machines, on which
+ * hosts and brokers rely.
  *
  * <p>It walks the records themselves, so that a time in a new component cannot be forgotten.
  *
@@ -49,6 +51,7 @@ record LogTimeStep(LogTime from, LogTime to, LogPosition position) {
         }
         return new StateImageBuilder(image)
                 .sessions(image.sessions().stream().map(this::session).toList())
+                .hosts(image.hosts().stream().map(this::withPermitMoved).toList())
                 .build();
     }
 
@@ -82,6 +85,13 @@ record LogTimeStep(LogTime from, LogTime to, LogPosition position) {
 
     private Session session(Session session) {
         return new Session((SessionParts) components(session.parts()));
+    }
+
+    private Host withPermitMoved(Host host) {
+        return host.power()
+                .map(power ->
+                        host.with(power.withPermit(power.permit().map(permit -> (PowerPermit) components(permit)))))
+                .orElse(host);
     }
 
     /** A host refuses tickets by a time that never goes back within one incarnation. */

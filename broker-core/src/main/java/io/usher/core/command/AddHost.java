@@ -20,6 +20,6 @@ public record AddHost(HostId id, PoolId pool, HostSettings settings) implements 
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
+        return settings.machine().isPresent() ? FeatureLevel.POWER : FeatureLevel.THIRD;
     }
 }

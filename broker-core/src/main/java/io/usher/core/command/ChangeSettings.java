@@ -49,7 +49,9 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
+        return changes.stream()
+                .map(Command::needs)
+                .reduce(FeatureLevel.THIRD, (one, other) -> one.covers(other) ? one : other);
     }
 
     @Override

@@ -100,6 +100,18 @@ public enum RefusalReason {
     HOST_IN_OTHER_POOL,
     /** A host that is up cannot be removed: its agent must be stopped first. */
     HOST_IS_UP,
+    /** The host has no machine, so its power cannot be controlled. */
+    HOST_HAS_NO_MACHINE,
+    /** The host has a session, or a user waits for it. */
+    HOST_IN_USE,
+    /** The machine of the host is being stopped or reset, or a call of its driver may still stop it. */
+    HOST_POWER_BUSY,
+    /** Another host has the machine. */
+    MACHINE_IN_USE,
+    /** The machine of the host that belongs to the user or the device did not start. */
+    MACHINE_FAILED,
+    /** The power state of the host has changed since the driver was called. */
+    STALE_POWER_ORDER,
     /** Too few hosts of the pool would stay open. */
     TOO_FEW_OPEN_HOSTS,
     /** The host of the user's session is disabled. */

@@ -8,6 +8,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.PoolId;
+import java.util.Optional;
 
 /**
  * Registers an agent for a host. The first registration creates the host with the proposed settings; later ones keep
@@ -31,6 +32,8 @@ public record RegisterHost(
         Registration.requireAgentInstance(agentInstance);
         Registration.requireEndpoint(endpoint);
         Registration.requireSessionLimit(sessionLimit);
+        // Only administrators say which machine a host may switch off.
+        proposed = proposed.withMachine(Optional.empty());
     }
 
     /** The registration of a host without a session limit of its own. */

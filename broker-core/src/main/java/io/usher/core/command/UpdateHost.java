@@ -15,6 +15,9 @@ public record UpdateHost(HostId id, Optional<LogPosition> expected, HostSettings
 
     @Override
     public FeatureLevel needs() {
+        if (settings.machine().isPresent()) {
+            return FeatureLevel.POWER;
+        }
         return settings.agentlessAddress().isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

@@ -11,6 +11,7 @@ import io.usher.core.decide.common.CommandTable.Handler;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.RenewalDecider;
 import io.usher.core.decide.factor.SecondFactorDecider;
+import io.usher.core.decide.power.PowerDecider;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Deciders {
             LogonDecider.COMMANDS,
             NotificationDecider.COMMANDS,
             PoolDecider.COMMANDS,
+            PowerDecider.COMMANDS,
             QueueDecider.COMMANDS,
             RegistrationDecider.COMMANDS,
             RenewalDecider.COMMANDS,

@@ -9,8 +9,10 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.EnrolledPool;
+import io.usher.core.decide.power.PowerDecider;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.event.Event.HostChanged;
@@ -67,6 +69,10 @@ final class HostDecider {
         if (view.hosts().size() >= Limits.HOSTS) {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "hosts", "bound", Limits.HOSTS);
         }
+        return power().refuseMachine(command.id(), command.settings().machine()).orElseGet(() -> create(command));
+    }
+
+    private Ruling create(AddHost command) {
         Host host = new Host(
                 command.id(),
                 command.pool(),
@@ -87,6 +93,7 @@ final class HostDecider {
         }
         return Etag.refuseUnless(command.expected(), found.get().changed())
                 .or(() -> refuseToClose(found.get(), command))
+                .or(() -> power().refuseMachine(command.id(), command.settings().machine()))
                 .orElseGet(() -> {
                     Host host = found.get().withSettings(command.settings(), context.position());
                     return new Ruling(new HostAnswer(host), new LogonDecider(view, context).changesTo(List.of(host)));
@@ -107,7 +114,9 @@ final class HostDecider {
         if (host.get().isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
         }
-        return new EnrolledPool(view, context.now(), command.id()).removing(host.get(), removal(command.id()));
+        return power().refuseToRelease(host.get())
+                .orElseGet(() -> new EnrolledPool(view, context.now(), command.id())
+                        .removing(host.get(), removal(command.id())));
     }
 
     /** Pools count their hosts and sessions, so the host is removed from one and added to the other. */
@@ -130,7 +139,14 @@ final class HostDecider {
         List<Event> events = removal(host.id());
         view.bindings().find(host.id()).ifPresent(binding -> events.add(new BindingRemoved(host.id())));
         Host moved = new Host(
-                host.id(), command.pool(), host.settings(), host.registration(), host.status(), context.position());
+                host.id(),
+                command.pool(),
+                host.settings(),
+                host.registration(),
+                host.status(),
+                context.position(),
+                Optional.empty(),
+                host.power());
         events.add(new HostChanged(moved, HostChange.CREATED));
         return enrolled.moving(command.pool(), events);
     }
@@ -193,6 +209,10 @@ final class HostDecider {
         }
         events.addAll(HostSignIns.endByLoss(view, host));
         return events;
+    }
+
+    private PowerDecider power() {
+        return new PowerDecider(view, context);
     }
 
     static Ruling notFound(HostId id) {

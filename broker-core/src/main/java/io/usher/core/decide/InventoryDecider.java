@@ -9,6 +9,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.power.PowerChanges;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.HostChanged;
@@ -73,7 +74,9 @@ final class InventoryDecider {
                     RefusalReason.STALE_EPOCH, "expected above", host.status().epoch(), "found", command.epoch());
         }
         List<Event> events = new ArrayList<>();
-        events.add(new HostChanged(host.withEpoch(command.epoch()), HostChange.HEARD));
+        Host heard = host.withEpoch(command.epoch());
+        Host after = command.entries().isEmpty() ? heard : heard.used();
+        events.add(after.equals(heard) ? new HostChanged(heard, HostChange.HEARD) : PowerChanges.event(after));
         return take(command, host, events);
     }
 

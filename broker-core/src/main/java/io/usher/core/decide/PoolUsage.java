@@ -27,7 +27,7 @@ record PoolUsage(long hosts, long lostHosts, long seats, long seated, long sessi
             SeatUse use = host.isOpen() ? SeatUse.of(view, host) : NO_SEATS;
             usage = usage.plus(new PoolUsage(
                     1,
-                    host.isUp() ? 0 : 1,
+                    host.isLost() ? 1 : 0,
                     use.seats(),
                     use.taken(),
                     view.seats(host.id()).taken(),

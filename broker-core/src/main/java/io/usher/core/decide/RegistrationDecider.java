@@ -7,6 +7,7 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.EnrolledPool;
+import io.usher.core.decide.power.PowerChanges;
 import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
@@ -94,7 +95,8 @@ final class RegistrationDecider {
         Host known = restarted ? host.restarted(context.position()) : host;
         HostStatus status = begun(host.status().idle());
         return answer(
-                known.with(registration(command), status, context.position()),
+                new PowerChanges(view, context.position(), context.now())
+                        .registered(known.with(registration(command), status, context.position()), restarted),
                 host.isUp() ? HostChange.REGISTERED : HostChange.BACK);
     }
 

@@ -8,6 +8,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.Revocation;
 import io.usher.core.event.Event.RoleGranted;

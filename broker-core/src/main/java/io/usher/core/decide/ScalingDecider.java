@@ -2,6 +2,7 @@ package io.usher.core.decide;
 
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.ReviewScaling;
+import io.usher.core.decide.assignment.Demand;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
@@ -12,21 +13,27 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.AutoscalePolicy;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
 import io.usher.core.model.pool.ScalingDirection;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Rules of autoscale advice. The workload of a pool is the share of taken seats of its open hosts. Beyond a threshold
  * for the hold time it calls for more hosts or fewer; a value between the thresholds cancels that. A number of hosts
  * outside the allowed range is reported at once. The same advice is not given twice in a row.
+ *
+ * <p>From feature level 4 on waiting users count as taken seats and starting hosts as open ones, and advice to add
+ * hosts for users without a seat is not held.
  */
 public final class ScalingDecider {
 
@@ -36,7 +43,7 @@ public final class ScalingDecider {
     private static final long PERCENT = 100;
 
     /** The state of a pool: its open hosts, and their use. */
-    private record Workload(int hosts, long seats, long taken) {
+    private record Workload(int hosts, long seats, long taken, long waiting) {
 
         int percent() {
             return seats == 0 ? (int) PERCENT : (int) Math.min(Integer.MAX_VALUE, ceil(PERCENT * taken, seats));
@@ -96,7 +103,7 @@ public final class ScalingDecider {
     private void review(Pool pool, List<Event> events) {
         AutoscalePolicy policy = pool.settings().autoscale();
         Optional<PoolScaling> before = view.scaling(pool.id());
-        Workload workload = policy.isOn() ? workload(pool) : new Workload(0, 0, 0);
+        Workload workload = policy.isOn() ? workload(pool) : new Workload(0, 0, 0, 0);
         long needed = isRevised()
                 ? workload.hostsReportingBelow(policy.scaleUpPercent())
                 : workload.hostsBelow(policy.scaleUpPercent());
@@ -112,7 +119,9 @@ public final class ScalingDecider {
         int wanted = wanted(policy, workload, direction.get(), needed);
         boolean isOutside = workload.hosts() < policy.minHosts() || workload.hosts() > policy.maxHosts();
         boolean isHeld = !scaling.since().plus(policy.holdTime()).isAfter(now);
-        if ((isOutside || isHeld) && wanted != scaling.advisedHosts()) {
+        boolean isUrgent =
+                direction.get() == ScalingDirection.UP && workload.waiting() > 0 && workload.taken() > workload.seats();
+        if ((isOutside || isHeld || isUrgent) && wanted != scaling.advisedHosts()) {
             events.add(new ScalingWatched(scaling.advised(wanted)));
             events.add(new ScalingAdvised(new ScalingAdvice(
                     position, now, pool.id(), direction.get(), workload.hosts(), wanted, workload.percent())));
@@ -158,13 +167,25 @@ public final class ScalingDecider {
         long seats = 0;
         long taken = 0;
         for (Host host : view.hostsOf(pool.id())) {
-            if (host.isOpen()) {
+            if (host.isOpen()
+                    || (host.powerState() == PowerState.STARTING
+                            && host.settings().logonControl() == LogonControl.ENABLED)) {
                 SeatUse use = SeatUse.of(view, host);
                 hosts++;
                 seats += use.seats();
                 taken += use.taken();
             }
         }
-        return new Workload(hosts, seats, taken);
+        long waiting = view.featureLevel().covers(FeatureLevel.POWER) ? waiting(pool) : 0;
+        return new Workload(hosts, seats, taken + waiting, waiting);
+    }
+
+    /** Waiting users who would take a seat of the pool. */
+    private long waiting(Pool pool) {
+        Stream<String> users = view.queueOf(pool.id()).stream()
+                .flatMap(place -> Demand.of(view, place).stream())
+                .filter(demand -> demand.ownHost().isEmpty() && demand.pools().contains(pool.id()))
+                .map(demand -> view.names().user(demand.user()).toString());
+        return (pool.settings().sessions().oneSessionPerUser() ? users.distinct() : users).count();
     }
 }

@@ -11,6 +11,7 @@ import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UnlockSignIn;
 import io.usher.core.command.UpdateSignIn;
 import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.AccountsLinked;
 import io.usher.core.event.BrowserForgotten;

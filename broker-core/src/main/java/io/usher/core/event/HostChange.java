@@ -19,5 +19,7 @@ public enum HostChange {
     /** Users who were assigned to it did not arrive. */
     LOGONS_FAILED,
     /** A user arrived, or its failed logons were long ago. */
-    LOGONS_RECOVERED
+    LOGONS_RECOVERED,
+    /** The power of its machine changed. */
+    POWER_CHANGED
 }

@@ -45,7 +45,7 @@ public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> ga
         return new ConditionNow(
                 found,
                 hosts.stream()
-                        .filter(host -> !host.isUp())
+                        .filter(Host::isLost)
                         .map(Host::id)
                         .sorted()
                         .limit(MAX_NAMES)

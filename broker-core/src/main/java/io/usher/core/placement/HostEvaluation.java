@@ -1,7 +1,9 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.ScoreTerms;
 import io.usher.core.model.session.Verdict;
@@ -13,23 +15,23 @@ public final class HostEvaluation {
 
     /** The host's verdict, with its score when it may take a session. */
     public static CandidateVerdict of(Candidate candidate, PoolSettings settings) {
-        Verdict verdict = filter(candidate, settings.dedication().isOn());
+        Verdict verdict = filter(candidate, settings, settings.dedication().isOn());
         if (!verdict.isPlaceable()) {
             return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
         }
-        PlacementMethod method = PlacementMethod.of(settings.method());
+        PlacementMethod method = PlacementMethod.of(settings.methodInEffect());
         ScoreTerms terms = method.terms(candidate, settings);
         return new CandidateVerdict(candidate.id(), verdict, method.score(terms), terms);
     }
 
     /** The verdict on a host for its own user or device. */
-    public static Verdict ofOwn(Candidate candidate) {
-        return filter(candidate, false);
+    public static Verdict ofOwn(Candidate candidate, PoolSettings settings) {
+        return filter(candidate, settings, false);
     }
 
     /** The first reason that applies is reported. */
-    private static Verdict filter(Candidate candidate, boolean isDedicated) {
-        if (!candidate.host().isUp()) {
+    private static Verdict filter(Candidate candidate, PoolSettings settings, boolean isDedicated) {
+        if (candidate.host().isLost()) {
             return Verdict.LOST;
         }
         LogonControl control = candidate.host().settings().logonControl();
@@ -44,6 +46,10 @@ public final class HostEvaluation {
         if (isDedicated && (candidate.bound() || candidate.taken() > 0)) {
             return candidate.bound() ? Verdict.BOUND : Verdict.OCCUPIED;
         }
+        Verdict ofPower = ofPower(candidate.host(), settings);
+        if (ofPower != Verdict.ELIGIBLE) {
+            return ofPower;
+        }
         if (candidate.taken() >= candidate.maxSessions()) {
             return Verdict.FULL;
         }
@@ -52,5 +58,21 @@ public final class HostEvaluation {
             return Verdict.LOGONS_PENDING;
         }
         return candidate.host().status().failures().areDemoting() ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+    }
+
+    private static Verdict ofPower(Host host, PoolSettings settings) {
+        return switch (host.powerState()) {
+            case ON ->
+                settings.powerPolicy().resetAfterLogOff() && !isClean(host) ? Verdict.NOT_RESET : Verdict.ELIGIBLE;
+            case OFF -> Verdict.OFF;
+            case STARTING -> Verdict.STARTING;
+            case STOPPING -> Verdict.STOPPING;
+            case RESETTING -> Verdict.RESETTING;
+            case FAILED -> Verdict.POWER_FAILED;
+        };
+    }
+
+    private static boolean isClean(Host host) {
+        return host.power().filter(power -> power.use() == MachineUse.CLEAN).isPresent();
     }
 }

@@ -31,7 +31,7 @@ public record Placement(Optional<HostId> chosen, List<CandidateVerdict> candidat
      */
     public static Placement search(PoolSettings settings, Ranking ranking, Optional<HostId> cursor) {
         List<CandidateVerdict> candidates =
-                PlacementMethod.of(settings.method()).choose(ranking, cursor, Decision.MAX_CANDIDATES);
+                PlacementMethod.of(settings.methodInEffect()).choose(ranking, cursor, Decision.MAX_CANDIDATES);
         Optional<HostId> chosen = candidates.isEmpty()
                 ? Optional.empty()
                 : Optional.of(candidates.get(0).host());

@@ -10,6 +10,7 @@ import io.usher.core.command.SignOutUser;
 import io.usher.core.event.AccountsLinked;
 import io.usher.core.event.Event;
 import io.usher.core.event.GatewayRemoved;
+import io.usher.core.event.HostChange;
 import io.usher.core.event.RotationChanged;
 import io.usher.core.event.SignInUnlocked;
 import io.usher.core.model.authority.Rotation;
@@ -240,6 +241,15 @@ public final class AuditWriter {
                     "hosts/" + e.host().id(),
                     before.host(e.host().id()).map(Host::settings),
                     Optional.of(e.host().settings()));
+            if (e.change() == HostChange.POWER_CHANGED) {
+                String was =
+                        before.host(e.host().id()).orElseThrow().powerState().name();
+                add(
+                        "hosts/" + e.host().id(),
+                        "power",
+                        was,
+                        e.host().powerState().name());
+            }
         } else if (event instanceof Event.HostRemoved e) {
             differ("hosts/" + e.host(), before.host(e.host()).map(Host::settings), Optional.empty());
         } else if (event instanceof Event.SessionChanged e) {

@@ -77,6 +77,11 @@ public final class StateImageBuilder {
         usage = image.usage();
     }
 
+    public StateImageBuilder hosts(List<Host> value) {
+        hosts = value;
+        return this;
+    }
+
     /** Replaces the sessions that have not ended. */
     public StateImageBuilder sessions(List<Session> others) {
         sessions = others;

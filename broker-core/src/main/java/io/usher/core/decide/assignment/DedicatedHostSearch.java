@@ -79,14 +79,16 @@ final class DedicatedHostSearch {
             return Verdict.UNSUITABLE;
         }
         SeatCount seats = view.seats(host.id());
-        Verdict verdict = HostEvaluation.ofOwn(new Candidate(
-                host,
-                view.policyOf(host),
-                seats.taken(),
-                seats.logons(view.featureLevel()),
-                seats.inFlight(),
-                SeatCost.UNKNOWN,
-                false));
+        Verdict verdict = HostEvaluation.ofOwn(
+                new Candidate(
+                        host,
+                        view.policyOf(host),
+                        seats.taken(),
+                        seats.logons(view.featureLevel()),
+                        seats.inFlight(),
+                        SeatCost.UNKNOWN,
+                        false),
+                view.pool(host.pool()).orElseThrow().settings());
         if (verdict.isPlaceable() && new SingleSessionHosts(view, wish.user()).contains(host.id())) {
             return Verdict.HAS_SESSION;
         }

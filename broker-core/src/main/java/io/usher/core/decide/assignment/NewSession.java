@@ -12,12 +12,14 @@ import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.CursorMoved;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.SessionChanged;
+import io.usher.core.event.HostChange;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.host.BindingOwner;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.LabelPolicy;
@@ -180,14 +182,25 @@ final class NewSession {
         return new Ruling(refusal, List.of(new DecisionRecorded(decision)));
     }
 
-    private static DecisionRule ruleOf(AssignSession command, PoolSearch search) {
-        if (search.isOfOwnHost()) {
+    private DecisionRule ruleOf(AssignSession command, PoolSearch search) {
+        if (search.isOfOwnHost()
+                && !(command.mayWait().isPresent()
+                        && isWaking(search.candidates().get(0)))) {
             return search.chosen().isPresent() ? DecisionRule.DEDICATED : DecisionRule.BOUND_HOST_UNAVAILABLE;
         }
         if (search.chosen().isPresent()) {
             return DecisionRule.PLACED;
         }
         return command.mayWait().isPresent() ? DecisionRule.QUEUED : DecisionRule.NO_SEAT;
+    }
+
+    /** Whether the user's own host lacks only power. */
+    private boolean isWaking(CandidateVerdict own) {
+        return own.verdict().isOfPower()
+                && view.host(own.host())
+                        .filter(host -> host.power().isPresent())
+                        .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
+                        .isPresent();
     }
 
     /** The place where the user waits for the resource. */
@@ -203,6 +216,9 @@ final class NewSession {
             events.add(new SessionChanged(ended, SessionChange.ENDED));
         }
         events.add(new SessionChanged(session, SessionChange.GRANTED));
+        if (host.power().isPresent() && !host.used().equals(host)) {
+            events.add(new Event.HostChanged(host.used(), HostChange.POWER_CHANGED));
+        }
         if (decision.method().equals(Optional.of(BalancingMethod.ROUND_ROBIN))) {
             events.add(new CursorMoved(host.pool(), host.id()));
         }

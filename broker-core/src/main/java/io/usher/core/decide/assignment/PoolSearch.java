@@ -107,7 +107,7 @@ record PoolSearch(
             passed.filter(finding -> finding.policy().refuses()).ifPresent(kept::add);
             Optional<Verdict> closed = closed(view, pool.id(), passed, asker.place());
             if (!closed.equals(Optional.of(Verdict.USER_LIMIT))) {
-                method = Optional.of(pool.settings().method());
+                method = Optional.of(pool.settings().methodInEffect());
             }
             labels = closed.isPresent() ? labels : meetable(view, pool.id(), asker);
             Placement placement =
@@ -231,7 +231,7 @@ record PoolSearch(
     private static PoolFinding finding(Pool pool, List<VerdictCount> found) {
         return new PoolFinding(
                 pool.id(),
-                pool.settings().method(),
+                pool.settings().methodInEffect(),
                 found.stream().filter(count -> count.hosts() > 0).toList());
     }
 

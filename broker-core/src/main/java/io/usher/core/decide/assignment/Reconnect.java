@@ -69,6 +69,10 @@ final class Reconnect {
         if (host.settings().logonControl() == LogonControl.DISABLED) {
             return Ruling.refuse(RefusalReason.HOST_DISABLED, "session", session.id(), "host", host.id());
         }
+        // Only a session that began without a broker can be there.
+        if (host.power().filter(power -> power.mayGoOff(context.now())).isPresent()) {
+            return Ruling.refuse(RefusalReason.HOST_POWER_BUSY, "host", host.id());
+        }
         if (isTicketNeeded(command, session)) {
             return Ruling.refuse(RefusalReason.USER_ON_THE_WAY, "session", session.id());
         }

@@ -32,6 +32,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Reconnects neither reset how long a session has been active, nor displace other decisions. */
     public static final FeatureLevel QUIET_RECONNECTS = new FeatureLevel(4);
 
+    /** Machines of hosts, which start and stop with demand. */
+    public static final FeatureLevel POWER = new FeatureLevel(4);
+
     /** To be raised with the first change that a released version could not execute. */
     private static final int HIGHEST = 4;
 

@@ -3,6 +3,9 @@ package io.usher.core.model.host;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerState;
 import java.util.Optional;
 
 /**
@@ -13,6 +16,7 @@ import java.util.Optional;
  * @param changed position of the latest change other than load; serves as the etag
  * @param closedFrom logon control before a schedule closed it; empty where none has, or an administrator has changed it
  *     since
+ * @param power present exactly if it has a machine
  */
 public record Host(
         HostId id,
@@ -21,7 +25,14 @@ public record Host(
         Registration registration,
         HostStatus status,
         LogPosition changed,
-        @AddedLater(level = 3) Optional<LogonControl> closedFrom) {
+        @AddedLater(level = 3) Optional<LogonControl> closedFrom,
+        @AddedLater(level = 4) Optional<HostPower> power) {
+
+    public Host {
+        if (power.isPresent() != settings.machine().isPresent()) {
+            power = settings.machine().map(machine -> HostPower.INITIAL);
+        }
+    }
 
     /** A host that no schedule has closed. */
     public Host(
@@ -31,25 +42,26 @@ public record Host(
             Registration registration,
             HostStatus status,
             LogPosition changed) {
-        this(id, pool, settings, registration, status, changed, Optional.empty());
+        this(id, pool, settings, registration, status, changed, Optional.empty(), Optional.empty());
     }
 
     /** The host with other settings. A logon control set by an administrator has precedence over that of a schedule. */
     public Host withSettings(HostSettings newSettings, LogPosition position) {
         Optional<LogonControl> before =
                 newSettings.logonControl() == settings.logonControl() ? closedFrom : Optional.empty();
-        return new Host(id, pool, newSettings, registration, status, position, before);
+        Optional<HostPower> kept = newSettings.machine().equals(settings.machine()) ? power : Optional.empty();
+        return new Host(id, pool, newSettings, registration, status, position, before, kept);
     }
 
     /** The host closed by a schedule, which will restore its logon control. */
     public Host closed(LogonControl control, LogPosition position) {
         Optional<LogonControl> before = closedFrom.or(() -> Optional.of(settings.logonControl()));
-        return new Host(id, pool, settings.withLogonControl(control), registration, status, position, before);
+        return new Host(id, pool, settings.withLogonControl(control), registration, status, position, before, power);
     }
 
     /** The same settings, confirmed by an administrator. */
     public Host decidedByHand(LogPosition position) {
-        return new Host(id, pool, settings, registration, status, position);
+        return new Host(id, pool, settings, registration, status, position, Optional.empty(), power);
     }
 
     /** The host after a restart of its agent. */
@@ -59,36 +71,64 @@ public record Host(
         }
         Optional<LogonControl> before =
                 closedFrom.map(control -> control == LogonControl.DRAIN_UNTIL_RESTART ? LogonControl.ENABLED : control);
-        return new Host(id, pool, settings, registration, status, changed, before);
+        return new Host(id, pool, settings, registration, status, changed, before, power);
     }
 
     /** The host with another incarnation of its agent, or at another address. */
     public Host with(Registration newRegistration, HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom);
+        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom, power);
     }
 
     public Host withStatus(HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, registration, newStatus, position, closedFrom);
+        return new Host(id, pool, settings, registration, newStatus, position, closedFrom, power);
     }
 
     /** Reports of the host do not change its etag. */
     public Host withStatus(HostStatus newStatus) {
-        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom);
+        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom, power);
     }
 
     /** The host after an inventory or a redemption with this epoch. */
     public Host withEpoch(long epoch) {
-        return new Host(id, pool, settings, registration, status.withEpoch(epoch), changed, closedFrom);
+        return new Host(id, pool, settings, registration, status.withEpoch(epoch), changed, closedFrom, power);
     }
 
     /** Failed logons do not change the etag. */
     public Host with(LogonFailures failures) {
-        return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom);
+        return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom, power);
+    }
+
+    /** Power does not change the etag. */
+    public Host with(HostPower newPower) {
+        return new Host(id, pool, settings, registration, status, changed, closedFrom, Optional.of(newPower));
+    }
+
+    /** The host with a session: its machine is neither clean nor idle. */
+    public Host used() {
+        return power.filter(known ->
+                        known.use() != MachineUse.USED || known.idleSince().isPresent())
+                .map(known -> with(known.with(MachineUse.USED).withIdleSince(Optional.empty())))
+                .orElse(this);
+    }
+
+    /** ON for a host without a machine. */
+    public PowerState powerState() {
+        return power.isPresent() ? power.get().state() : PowerState.ON;
+    }
+
+    /** Whether it is up, and its machine is not being started or stopped. */
+    public boolean isReady() {
+        return isUp() && powerState() == PowerState.ON;
+    }
+
+    /** Whether it is silent although it should be running. */
+    public boolean isLost() {
+        return !isUp() && powerState() == PowerState.ON;
     }
 
     /** Whether it is up and admits new sessions. */
     public boolean isOpen() {
-        return isUp()
+        return isReady()
                 && settings.logonControl() == LogonControl.ENABLED
                 && !status.load().draining();
     }

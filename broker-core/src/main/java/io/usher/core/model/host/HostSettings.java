@@ -4,6 +4,7 @@ import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
 import io.usher.core.model.pool.Pool;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.security.Former;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param routes public routes to it, in order of preference; empty for those of its pool
  * @param labels by which resources select it, at most 16 with different keys, in order of key
  * @param agentlessAddress where a host without an agent serves RDP, host:port; empty for a host with an agent
+ * @param machine that runs it; empty where the brokers do not manage its power
  */
 public record HostSettings(
         HostPolicy policy,
@@ -25,7 +27,8 @@ public record HostSettings(
         String description,
         List<Route> routes,
         List<Label> labels,
-        @AddedLater(level = 3) Optional<String> agentlessAddress)
+        @AddedLater(level = 3) Optional<String> agentlessAddress,
+        @AddedLater(level = 4) Optional<Machine> machine)
         implements Former {
 
     /** The settings of a host that registered without any. */
@@ -37,6 +40,17 @@ public record HostSettings(
         Range.require("number of labels", labels.size(), 0, Label.MAX_LABELS);
         labels = requireLabels(labels);
         agentlessAddress.ifPresent(Registration::requireEndpoint);
+    }
+
+    /** A host without a machine. */
+    public HostSettings(
+            HostPolicy policy,
+            LogonControl logonControl,
+            String description,
+            List<Route> routes,
+            List<Label> labels,
+            Optional<String> agentlessAddress) {
+        this(policy, logonControl, description, routes, labels, agentlessAddress, Optional.empty());
     }
 
     /** A host with an agent. */
@@ -67,6 +81,10 @@ public record HostSettings(
     }
 
     public HostSettings withLogonControl(LogonControl control) {
-        return new HostSettings(policy, control, description, routes, labels, agentlessAddress);
+        return new HostSettings(policy, control, description, routes, labels, agentlessAddress, machine);
+    }
+
+    public HostSettings withMachine(Optional<Machine> newMachine) {
+        return new HostSettings(policy, logonControl, description, routes, labels, agentlessAddress, newMachine);
     }
 }

@@ -1,10 +1,14 @@
 package io.usher.core.model.pool;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Range;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Route;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Settings of a pool.
@@ -19,6 +23,7 @@ import java.util.List;
  * @param autoscale thresholds for advice to a provisioner
  * @param dedication whether each user or device has a host of its own
  * @param routes public routes to its hosts, in order of preference; empty for the hosts' own endpoints
+ * @param power how its machines are started and stopped; empty for the defaults
  */
 public record PoolSettings(
         BalancingMethod method,
@@ -29,7 +34,8 @@ public record PoolSettings(
         int minOpenHosts,
         AutoscalePolicy autoscale,
         DedicationPolicy dedication,
-        List<Route> routes) {
+        List<Route> routes,
+        @AddedLater(level = 4) Optional<PowerPolicy> power) {
 
     /** Longest life of a ticket: long enough for a slow client, short enough that a stolen one is worth little. */
     public static final Duration MAX_TICKET_LIFETIME = Duration.ofSeconds(60);
@@ -49,6 +55,31 @@ public record PoolSettings(
         Range.require("ticket lifetime", ticketLifetime, MIN_TICKET_LIFETIME, MAX_TICKET_LIFETIME);
         Range.require("minimum number of open hosts", minOpenHosts, 0, MAX_OPEN_HOSTS);
         routes = Route.requireRoutes(routes);
+        power = power.filter(policy -> !policy.equals(PowerPolicy.DEFAULTS));
+    }
+
+    /** Settings of a pool with the default power policy. */
+    public PoolSettings(
+            BalancingMethod method,
+            Counters counters,
+            SessionPolicy sessions,
+            HostPolicy hosts,
+            Duration ticketLifetime,
+            int minOpenHosts,
+            AutoscalePolicy autoscale,
+            DedicationPolicy dedication,
+            List<Route> routes) {
+        this(
+                method,
+                counters,
+                sessions,
+                hosts,
+                ticketLifetime,
+                minOpenHosts,
+                autoscale,
+                dedication,
+                routes,
+                Optional.empty());
     }
 
     /** Settings of a pool whose hosts may all be closed, and have no public routes. */
@@ -84,6 +115,34 @@ public record PoolSettings(
 
     public PoolSettings withMethod(BalancingMethod other) {
         return new PoolSettings(
-                other, counters, sessions, hosts, ticketLifetime, minOpenHosts, autoscale, dedication, routes);
+                other, counters, sessions, hosts, ticketLifetime, minOpenHosts, autoscale, dedication, routes, power);
+    }
+
+    public PoolSettings with(PowerPolicy policy) {
+        return new PoolSettings(
+                method,
+                counters,
+                sessions,
+                hosts,
+                ticketLifetime,
+                minOpenHosts,
+                autoscale,
+                dedication,
+                routes,
+                Optional.of(policy));
+    }
+
+    public PowerPolicy powerPolicy() {
+        return power.orElse(PowerPolicy.DEFAULTS);
+    }
+
+    /** A pool that scales packs its sessions, so that hosts can empty. */
+    public BalancingMethod methodInEffect() {
+        return powerPolicy().autoscale() ? BalancingMethod.DEPTH_FIRST : method;
+    }
+
+    /** The feature level that a site must have for them. */
+    public FeatureLevel needs() {
+        return power.isPresent() ? FeatureLevel.POWER : FeatureLevel.FIRST;
     }
 }

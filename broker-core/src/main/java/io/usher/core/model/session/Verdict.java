@@ -29,10 +29,30 @@ public enum Verdict {
     /** Other users wait for a seat in its pool. */
     AWAITED,
     /** It runs only one session per user, and the user has one there. */
-    HAS_SESSION;
+    HAS_SESSION,
+    /** Its machine is off. */
+    OFF,
+    /** Its machine is starting. */
+    STARTING,
+    /** Its machine is being stopped. */
+    STOPPING,
+    /** Its machine is being reset. */
+    RESETTING,
+    /** Its machine failed to start, stop or reset. */
+    POWER_FAILED,
+    /** Its pool resets hosts after log-off, and it was not reset since its last use. */
+    NOT_RESET;
 
     /** Whether the host may take the session. */
     public boolean isPlaceable() {
         return this == ELIGIBLE || this == DEMOTED;
+    }
+
+    /** Whether a start or a reset of its machine may make the host available. */
+    public boolean isOfPower() {
+        return switch (this) {
+            case LOST, OFF, STARTING, STOPPING, RESETTING, POWER_FAILED, NOT_RESET -> true;
+            default -> false;
+        };
     }
 }

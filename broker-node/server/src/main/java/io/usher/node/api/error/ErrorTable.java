@@ -30,6 +30,7 @@ final class ErrorTable {
         siteAndPools();
         resources();
         hosts();
+        power();
         sessions();
         limits();
         bindings();
@@ -183,6 +184,27 @@ final class ErrorTable {
                 "FOLDER_TOO_DEEP",
                 Code.FAILED_PRECONDITION,
                 "folder {folder} would be nested {depth} deep there; the limit is {bound}; choose another parent");
+    }
+
+    private static void power() {
+        row(
+                "HOST_HAS_NO_MACHINE",
+                Code.FAILED_PRECONDITION,
+                "host {host} has no machine; set one with 'usher host update {host} --machine DRIVER:ID'");
+        row(
+                "HOST_IN_USE",
+                Code.FAILED_PRECONDITION,
+                "host {host} is in use: {use}; drain it and wait until it is empty");
+        row(
+                "HOST_POWER_BUSY",
+                Code.FAILED_PRECONDITION,
+                "the machine of host {host} is being stopped or reset; try again when that is over");
+        row(
+                "MACHINE_IN_USE",
+                Code.FAILED_PRECONDITION,
+                "machine {machine} belongs to host {host}; remove it from that host first");
+        row("MACHINE_FAILED", Code.FAILED_PRECONDITION, "the machine of host {host} did not start: {reason}");
+        row("STALE_POWER_ORDER", Code.FAILED_PRECONDITION, "the power state of host {host} has changed meanwhile");
     }
 
     private static void hosts() {

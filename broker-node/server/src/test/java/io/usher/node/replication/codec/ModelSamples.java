@@ -241,7 +241,8 @@ final class ModelSamples {
                     Optional.of(new Load(21, 1L << 30, 8L << 30, at(815, 6), READINGS, OptionalInt.of(0), 8, true)),
                     Optional.of(new SettledLoad(3, 1_000_000, 640_000, List.of(new CounterLoad("disk", 9))))),
             at(813, 5),
-            Optional.of(LogonControl.DRAIN_UNTIL_RESTART));
+            Optional.of(LogonControl.DRAIN_UNTIL_RESTART),
+            Optional.empty());
 
     static final ActionOrder MESSAGE =
             new ActionOrder(ActionKind.MESSAGE, "Tonight", "We close at ten.", Duration.ofMillis(60_001));

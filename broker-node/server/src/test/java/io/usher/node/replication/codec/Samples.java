@@ -181,6 +181,7 @@ final class Samples {
                         EnrollmentSamples.COMMANDS,
                         AcmeSamples.COMMANDS,
                         GatewaySamples.COMMANDS,
+                        PowerSamples.COMMANDS,
                         RotationSamples.COMMANDS,
                         SecuritySamples.COMMANDS)
                 .flatMap(List::stream)

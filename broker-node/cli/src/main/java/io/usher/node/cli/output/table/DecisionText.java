@@ -238,6 +238,12 @@ public final class DecisionText {
             case VERDICT_USER_LIMIT -> "the user has reached the pool's session limit";
             case VERDICT_BOUND -> "belongs to another user or device";
             case VERDICT_OCCUPIED -> "has a session of another user";
+            case VERDICT_OFF -> "its machine is off";
+            case VERDICT_STARTING -> "its machine is starting";
+            case VERDICT_STOPPING -> "its machine is being stopped";
+            case VERDICT_RESETTING -> "its machine is being reset";
+            case VERDICT_POWER_FAILED -> "its machine failed to start, stop or reset";
+            case VERDICT_NOT_RESET -> "not reset since its last use";
             case VERDICT_HAS_SESSION -> "runs one session per user, and the user has one there";
             case VERDICT_REMOVED -> "was removed from the site";
             case VERDICT_UNSUITABLE -> "lacks a label that the resource requires";

@@ -1,7 +1,6 @@
-package io.usher.core.decide;
+package io.usher.core.decide.common;
 
 import io.usher.core.command.RefusalReason;
-import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.GroupsForgotten;
 import io.usher.core.event.Event.SignInRemoved;
@@ -15,33 +14,33 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What a host has said about users counts only as long as the site trusts the host. */
-final class HostSignIns {
+public final class HostSignIns {
 
     private static final String AGENTS = "ou:agents";
 
     private HostSignIns() {}
 
     /** Time may have passed since the host accepted the password. */
-    static Optional<Ruling> refuseUnlessUp(BrokerView view, HostId id) {
+    public static Optional<Ruling> refuseUnlessUp(BrokerView view, HostId id) {
         Optional<Host> host = view.host(id);
         if (host.isEmpty()) {
-            return Optional.of(HostDecider.notFound(id));
+            return Optional.of(Ruling.refuse(RefusalReason.HOST_NOT_FOUND, "host", id));
         }
         return host.get().isUp()
                 ? Optional.empty()
                 : Optional.of(Ruling.refuse(RefusalReason.HOST_IS_LOST, "host", id));
     }
 
-    static List<Event> endByRemoval(BrokerView view, HostId host) {
+    public static List<Event> endByRemoval(BrokerView view, HostId host) {
         return end(view, host::equals);
     }
 
-    static List<Event> endByRevocation(BrokerView view, RevokedHolder holder) {
+    public static List<Event> endByRevocation(BrokerView view, RevokedHolder holder) {
         return holder.unit().equals(AGENTS) ? end(view, host -> name(host).equals(holder.name())) : List.of();
     }
 
     /** A revoked host counts as up until its lease ends, so a sign-in that was under way may have been completed. */
-    static List<Event> endByLoss(BrokerView view, Host host) {
+    public static List<Event> endByLoss(BrokerView view, Host host) {
         boolean wasRevoked = view.roles()
                 .isRevoked(List.of(name(host.id()), AGENTS), host.status().since());
         return wasRevoked ? end(view, host.id()::equals) : List.of();

@@ -1,0 +1,184 @@
+package io.usher.core.decide.power;
+
+import io.usher.core.event.Event;
+import io.usher.core.event.HostChange;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerPermit;
+import io.usher.core.model.power.PowerPolicy;
+import io.usher.core.model.power.PowerState;
+import io.usher.core.state.BrokerView;
+import java.time.Duration;
+
+/** The transitions of a host's power. All hosts that are passed have a machine, except where stated. */
+public final class PowerChanges {
+
+    /** An agent that returns this soon after a stop was never gone. */
+    private static final Duration SHORTEST_SLEEP = Duration.ofSeconds(30);
+
+    private static final String STILL_RUNNING = "the driver reported it as off, but it is still running";
+
+    private final BrokerView view;
+    private final LogPosition position;
+    private final LogTime now;
+
+    public PowerChanges(BrokerView view, LogPosition position, LogTime now) {
+        this.view = view;
+        this.position = position;
+        this.now = now;
+    }
+
+    /** Whether a user may be working on the host. One that is up may still run sessions that it has to end. */
+    boolean isInUse(Host host) {
+        return view.seats(host.id()).taken() > 0
+                || (host.isUp() && !view.endedSessionsOn(host.id()).isEmpty());
+    }
+
+    /** Whether it has no session at all, not even one that was given up while the host was lost. */
+    boolean isEmpty(Host host) {
+        return view.seats(host.id()).taken() == 0
+                && view.endedSessionsOn(host.id()).isEmpty();
+    }
+
+    Host begin(Host host, PowerAction action, PowerCause cause) {
+        HostPower power = power(host);
+        return host.with(
+                switch (action) {
+                    case START -> power.in(PowerState.STARTING, cause, now, position);
+                    // Otherwise the start that follows a reset would undo the stop.
+                    case STOP ->
+                        power.with(power.use() == MachineUse.RESET ? MachineUse.USED : power.use())
+                                .in(PowerState.STOPPING, cause, now, position);
+                    case RESET -> power.with(MachineUse.USED).in(PowerState.RESETTING, cause, now, position);
+                });
+    }
+
+    Host on(Host host) {
+        HostPower power = power(host);
+        PowerCause cause = power.state() == PowerState.OFF ? PowerCause.EXTERNAL : power.cause();
+        return host.with(power.succeeded(PowerAction.START).in(PowerState.ON, cause, now, position));
+    }
+
+    Host failed(Host host, PowerAction action, String reason) {
+        return host.with(power(host).failed(action, reason, now, position));
+    }
+
+    /**
+     * The driver has confirmed a stop or a reset. An empty host gives up its lease at once, so that its next agent is
+     * recognized. An agentless one cannot: its gateway would register it again before it notices.
+     */
+    Host off(Host host, PowerAction action) {
+        HostPower power = power(host);
+        boolean isEmpty = !isInUse(host);
+        Host off = host.with(power.succeeded(action)
+                .with(action == PowerAction.RESET && isEmpty ? MachineUse.RESET : power.use())
+                .withPermit(power.permit().filter(PowerPermit::shared))
+                .withStopRequested(false)
+                .in(PowerState.OFF, power.cause(), now, position));
+        return host.isUp() && isEmpty && !isAgentless(host)
+                ? off.withStatus(host.status().lost(now), position)
+                : off;
+    }
+
+    /**
+     * The host, with or without a machine, after the registration of a new incarnation.
+     *
+     * @param isRestarted whether it is another run of the agent
+     */
+    public Host registered(Host host, boolean isRestarted) {
+        if (host.power().isEmpty()) {
+            return host;
+        }
+        HostPower power = power(host);
+        boolean isSameRun = !isRestarted && !isAgentless(host);
+        if (power.use() == MachineUse.RESET) {
+            return isSameRun
+                    ? stillRunning(host, PowerAction.RESET)
+                    : advanced(host.with(power.with(MachineUse.CLEAN)));
+        }
+        boolean wasJustStopped = power.state() == PowerState.OFF
+                && power.cause() != PowerCause.EXTERNAL
+                && power.since().plus(SHORTEST_SLEEP).isAfter(now);
+        return isSameRun && wasJustStopped ? stillRunning(host, PowerAction.STOP) : advanced(host);
+    }
+
+    /** Makes the transition that is due. No host is turned ON while a late call may still stop its machine. */
+    Host advanced(Host host) {
+        HostPower power = power(host);
+        if (power.mayBeStopped(now)) {
+            return host;
+        }
+        return switch (power.state()) {
+            case ON -> host;
+            case STARTING -> host.isUp() ? on(host) : timedOut(host, PowerAction.START);
+            // A user has logged on without asking a broker.
+            case STOPPING, RESETTING -> isInUse(host) ? interrupted(host) : host;
+            case OFF -> host.isUp() ? runsWhileOff(host) : host;
+            case FAILED -> host.isUp() && !power.stopRequested() ? on(host) : host;
+        };
+    }
+
+    private Host runsWhileOff(Host host) {
+        boolean isNewAgent =
+                host.incarnation().registered().compareTo(power(host).order()) > 0;
+        return isNewAgent ? on(host) : timedOut(host, PowerAction.STOP);
+    }
+
+    private Host interrupted(Host host) {
+        HostPower power = power(host);
+        return power.stopRequested()
+                ? failed(host, power.dueAction(now).orElseThrow(), "a user has logged on meanwhile")
+                : on(host);
+    }
+
+    /** The machine may be shutting down, or hold the files of its last user. */
+    private Host stillRunning(Host host, PowerAction action) {
+        return failed(host.with(power(host).with(MachineUse.USED).withStopRequested(true)), action, STILL_RUNNING);
+    }
+
+    private Host timedOut(Host host, PowerAction action) {
+        HostPower power = power(host);
+        Duration timeout = policy(host).startTimeout();
+        LogTime from = power.permit().map(PowerPermit::expires).orElse(LogTime.ZERO);
+        if (from.max(power.since()).plus(timeout).isAfter(now)) {
+            return host;
+        }
+        if (action == PowerAction.STOP) {
+            return stillRunning(host, action);
+        }
+        String what = power.started() ? "the host did not register" : "the driver did not start it";
+        return failed(host, action, what + " within " + timeout.toSeconds() + " s");
+    }
+
+    /** Whether a start can be ordered. The registration that ends it needs a host that is not up. */
+    static boolean isStartable(Host host) {
+        return host.power()
+                .filter(power -> !host.isUp()
+                        && !power.isGoingDown()
+                        && !power.stopRequested()
+                        && power.state() != PowerState.STARTING)
+                .isPresent();
+    }
+
+    PowerPolicy policy(Host host) {
+        return view.pool(host.pool()).orElseThrow().settings().powerPolicy();
+    }
+
+    static boolean isAgentless(Host host) {
+        return host.settings().agentlessAddress().isPresent();
+    }
+
+    static HostPower power(Host host) {
+        return host.power().orElseThrow();
+    }
+
+    /** The event for a change of power. */
+    public static Event event(Host host) {
+        return new Event.HostChanged(host, HostChange.POWER_CHANGED);
+    }
+}

@@ -1,0 +1,215 @@
+package io.usher.core.decide.power;
+
+import io.usher.core.command.Answer;
+import io.usher.core.command.CommandContext;
+import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.MarkHostOff;
+import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.RefusalReason;
+import io.usher.core.command.ReportPower;
+import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.HostSignIns;
+import io.usher.core.decide.common.Ruling;
+import io.usher.core.event.Event;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerPermit;
+import io.usher.core.model.power.PowerState;
+import io.usher.core.state.BrokerView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Rules of the commands for power. No machine is switched off under a user, because of three rules: only a host without
+ * sessions gets a permit for a stop or a reset; drivers are called only within a permit; and a host gets no user from
+ * the order until the machine was seen off and the permit is over.
+ */
+public final class PowerDecider {
+
+    public static final CommandTable<PowerDecider> COMMANDS = CommandTable.of(PowerDecider::new)
+            .on(
+                    ControlHostPower.class,
+                    (decider, command) -> decider.on(command.host(), host -> decider.control(host, command.action())))
+            .on(MarkHostOff.class, (decider, command) -> decider.on(command.host(), command.order(), decider::markOff))
+            .on(
+                    PermitPowerCall.class,
+                    (decider, command) ->
+                            decider.on(command.host(), command.order(), host -> decider.permit(host, command.limit())))
+            .on(
+                    ReportPower.class,
+                    (decider, command) -> decider.on(
+                            command.host(), command.order(), host -> decider.report(host, command.failure())))
+            .on(ReviewPower.class, PowerDecider::review);
+
+    private final BrokerView view;
+    private final CommandContext context;
+    private final PowerChanges changes;
+
+    public PowerDecider(BrokerView view, CommandContext context) {
+        this.view = view;
+        this.context = context;
+        changes = new PowerChanges(view, context.position(), context.now());
+    }
+
+    private Ruling on(HostId id, Function<Host, Ruling> rule) {
+        Optional<Host> host = view.host(id);
+        if (host.isEmpty()) {
+            return Ruling.refuse(RefusalReason.HOST_NOT_FOUND, "host", id);
+        }
+        return host.get().power().isPresent()
+                ? rule.apply(host.get())
+                : Ruling.refuse(RefusalReason.HOST_HAS_NO_MACHINE, "host", id);
+    }
+
+    private Ruling on(HostId id, LogPosition order, Function<Host, Ruling> rule) {
+        return on(id, host -> PowerChanges.power(host).order().equals(order) ? rule.apply(host) : stale(host));
+    }
+
+    private Ruling control(Host host, PowerAction action) {
+        PowerState state = host.powerState();
+        boolean isUnderWay = switch (action) {
+            case START -> state == PowerState.STARTING || host.isReady();
+            case STOP -> state == PowerState.STOPPING || state == PowerState.OFF;
+            case RESET -> state == PowerState.RESETTING;
+        };
+        if (isUnderWay) {
+            return Ruling.answer(new Answer.HostAnswer(host));
+        }
+        if (PowerChanges.power(host).isGoingDown()) {
+            return busy(host);
+        }
+        if (action == PowerAction.START) {
+            return start(host);
+        }
+        return refuseInUse(host)
+                .or(() -> refuseAwaited(host))
+                .or(() -> refuseBelowMinimum(host))
+                .orElseGet(() -> changed(changes.begin(host, action, PowerCause.ADMINISTRATOR)));
+    }
+
+    /** After a failed stop, an administrator's start says that the machine will not shut down any more. */
+    private Ruling start(Host found) {
+        Host host = found.with(PowerChanges.power(found).withStopRequested(false));
+        if (PowerChanges.isStartable(host)) {
+            return changed(changes.begin(host, PowerAction.START, PowerCause.ADMINISTRATOR));
+        }
+        boolean isOverFailure = host.powerState() == PowerState.FAILED
+                && !PowerChanges.power(host).mayBeStopped(context.now());
+        return isOverFailure ? changed(changes.on(host)) : busy(host);
+    }
+
+    private Optional<Ruling> refuseInUse(Host host) {
+        return changes.isInUse(host) ? Optional.of(inUse(host, "it has sessions")) : Optional.empty();
+    }
+
+    private Optional<Ruling> refuseAwaited(Host host) {
+        return PowerReview.awaited(view, context.now()).containsValue(host.id())
+                ? Optional.of(inUse(host, "a user waits for it"))
+                : Optional.empty();
+    }
+
+    private Optional<Ruling> refuseBelowMinimum(Host host) {
+        int minimum = view.pool(host.pool()).orElseThrow().settings().minOpenHosts();
+        long left = view.hostsOf(host.pool()).stream().filter(Host::isOpen).count() - 1;
+        return host.isOpen() && left < minimum
+                ? Optional.of(Ruling.refuse(
+                        RefusalReason.TOO_FEW_OPEN_HOSTS, "pool", host.pool(), "expected", minimum, "found", left))
+                : Optional.empty();
+    }
+
+    private Ruling permit(Host host, Duration limit) {
+        HostPower power = PowerChanges.power(host);
+        if (!power.isGoingDown()) {
+            return stale(host);
+        }
+        LogTime expires = context.now().plus(limit);
+        // Even after the earlier one has expired, its holder's report may arrive and must not end this one.
+        PowerPermit permit = power.permit()
+                .map(earlier -> new PowerPermit(expires.max(earlier.expires()), true))
+                .orElse(new PowerPermit(expires, false));
+        return refuseInUse(host)
+                .orElseGet(() ->
+                        changed(host.with(power.withPermit(Optional.of(permit)).withStopRequested(true))));
+    }
+
+    private Ruling report(Host host, Optional<String> failure) {
+        HostPower power = PowerChanges.power(host);
+        Optional<PowerAction> action = power.dueAction(context.now());
+        if (action.isEmpty()) {
+            return stale(host);
+        }
+        if (failure.isPresent()) {
+            return changed(changes.failed(host, action.get(), failure.get()));
+        }
+        if (action.get() == PowerAction.START) {
+            return changed(host.with(power.withStarted()));
+        }
+        Host off = changes.off(host, action.get());
+        List<Event> events = new ArrayList<>(List.of(PowerChanges.event(off)));
+        if (host.isUp() && !off.isUp()) {
+            events.addAll(HostSignIns.endByLoss(view, host));
+        }
+        return new Ruling(new Answer.HostAnswer(off), events);
+    }
+
+    private Ruling markOff(Host host) {
+        if (!host.isLost() || !changes.isEmpty(host)) {
+            return Ruling.answer(new Answer.HostAnswer(host));
+        }
+        return changed(host.with(
+                PowerChanges.power(host).in(PowerState.OFF, PowerCause.EXTERNAL, context.now(), context.position())));
+    }
+
+    private Ruling review(ReviewPower command) {
+        return new Ruling(new Answer.Done(), new PowerReview(view, context.position(), context.now()).events(command));
+    }
+
+    /** Refuses to part a host from its machine while that may be stopped: it could get users as another host. */
+    public Optional<Ruling> refuseToRelease(Host host) {
+        return host.power()
+                .filter(power -> power.isGoingDown()
+                        || power.mayBeStopped(context.now())
+                        || (power.stopRequested() && host.isUp()))
+                .map(power -> busy(host));
+    }
+
+    /** Refuses another machine for a host, new or present. Stopping a shared one would hit the other host's users. */
+    public Optional<Ruling> refuseMachine(HostId id, Optional<Machine> machine) {
+        Optional<Host> host = view.host(id);
+        if (host.flatMap(known -> known.settings().machine()).equals(machine)) {
+            return Optional.empty();
+        }
+        return host.flatMap(this::refuseToRelease)
+                .or(() -> machine.flatMap(wanted -> view.hosts().stream()
+                        .filter(other -> other.settings().machine().equals(machine))
+                        .findFirst()
+                        .map(other ->
+                                Ruling.refuse(RefusalReason.MACHINE_IN_USE, "machine", wanted, "host", other.id()))));
+    }
+
+    private static Ruling changed(Host host) {
+        return Ruling.answer(new Answer.HostAnswer(host), PowerChanges.event(host));
+    }
+
+    private static Ruling inUse(Host host, String use) {
+        return Ruling.refuse(RefusalReason.HOST_IN_USE, "host", host.id(), "use", use);
+    }
+
+    private static Ruling busy(Host host) {
+        return Ruling.refuse(RefusalReason.HOST_POWER_BUSY, "host", host.id());
+    }
+
+    private static Ruling stale(Host host) {
+        return Ruling.refuse(RefusalReason.STALE_POWER_ORDER, "host", host.id());
+    }
+}

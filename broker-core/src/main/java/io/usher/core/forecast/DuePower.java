@@ -1,0 +1,30 @@
+package io.usher.core.forecast;
+
+import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.power.PowerReview;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.power.UtcOffset;
+import io.usher.core.state.BrokerView;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/** Predicts whether a review of power would have a result, so that the log gets no empty ones. */
+public final class DuePower {
+
+    private DuePower() {}
+
+    /**
+     * The review to propose now, or none.
+     *
+     * @param offsetSeconds the present offset from UTC of a time zone, by its name
+     */
+    public static List<ReviewPower> of(BrokerView view, LogTime now, ToIntFunction<String> offsetSeconds) {
+        ReviewPower review = new ReviewPower(view.pools().stream()
+                .map(pool -> pool.settings().powerPolicy().timetable().zone())
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .map(zone -> new UtcOffset(zone, offsetSeconds.applyAsInt(zone)))
+                .toList());
+        return PowerReview.isDue(view, now, review) ? List.of(review) : List.of();
+    }
+}

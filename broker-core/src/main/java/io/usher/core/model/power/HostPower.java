@@ -1,0 +1,127 @@
+package io.usher.core.model.power;
+
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import java.util.Optional;
+
+/**
+ * The power of a host that has a machine.
+ *
+ * @param since when the state began
+ * @param order position at which the state began; reports of drivers name it
+ * @param started whether the driver has started the machine, while the state is STARTING
+ * @param permit given for the latest stop or reset; the host gets no user while it is valid
+ * @param stopRequested whether the machine may have been asked to shut down, and was not seen off since. It may obey at
+ *     any time, so the host gets no user
+ * @param failure kept until that action succeeds
+ * @param idleSince since when its pool has not needed it
+ */
+public record HostPower(
+        PowerState state,
+        LogTime since,
+        LogPosition order,
+        PowerCause cause,
+        boolean started,
+        MachineUse use,
+        Optional<PowerPermit> permit,
+        boolean stopRequested,
+        Optional<PowerFailure> failure,
+        Optional<LogTime> idleSince) {
+
+    /** The power of a machine that was just given to a host. */
+    public static final HostPower INITIAL = new HostPower(
+            PowerState.ON,
+            LogTime.ZERO,
+            LogPosition.NONE,
+            PowerCause.EXTERNAL,
+            false,
+            MachineUse.USED,
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty());
+
+    /** The action that the primary has to carry out now. A start waits until no late stop can undo it. */
+    public Optional<PowerAction> dueAction(LogTime now) {
+        return switch (state) {
+            case STARTING -> started || mayBeStopped(now) ? Optional.empty() : Optional.of(PowerAction.START);
+            case STOPPING -> Optional.of(PowerAction.STOP);
+            case RESETTING -> Optional.of(PowerAction.RESET);
+            case ON, OFF, FAILED -> Optional.empty();
+        };
+    }
+
+    /** Whether a call of a driver may still switch the machine off. */
+    public boolean mayBeStopped(LogTime now) {
+        return permit.filter(given -> given.expires().isAfter(now)).isPresent();
+    }
+
+    /** Whether the machine may still be switched off, by a late call or by a request that it has received. */
+    public boolean mayGoOff(LogTime now) {
+        return isGoingDown() || stopRequested || mayBeStopped(now);
+    }
+
+    /** Whether it is being stopped or reset. */
+    public boolean isGoingDown() {
+        return state == PowerState.STOPPING || state == PowerState.RESETTING;
+    }
+
+    /** Whether the pause after a failure of the action is still running. */
+    public boolean isPaused(PowerAction action, LogTime now) {
+        return hasFailed(action) && failure.orElseThrow().pauseEnds().isAfter(now);
+    }
+
+    /** Whether this action is the one that failed last. */
+    public boolean hasFailed(PowerAction action) {
+        return failure.filter(latest -> latest.action() == action).isPresent();
+    }
+
+    /** Begins a state. */
+    public HostPower in(PowerState next, PowerCause why, LogTime now, LogPosition position) {
+        Optional<PowerPermit> valid = permit.filter(given -> given.expires().isAfter(now));
+        return new HostPower(next, now, position, why, false, use, valid, stopRequested, failure, Optional.empty());
+    }
+
+    /** Begins the state FAILED. */
+    public HostPower failed(PowerAction action, String reason, LogTime now, LogPosition position) {
+        int before = hasFailed(action) ? failure.orElseThrow().count() : 0;
+        PowerFailure latest = new PowerFailure(action, reason, now, Math.min(before + 1, PowerFailure.MAX_COUNT));
+        return new HostPower(
+                PowerState.FAILED,
+                now,
+                position,
+                cause,
+                false,
+                use,
+                permit,
+                stopRequested,
+                Optional.of(latest),
+                Optional.empty());
+    }
+
+    /** Forgets failures of the action. */
+    public HostPower succeeded(PowerAction action) {
+        Optional<PowerFailure> other = failure.filter(latest -> latest.action() != action);
+        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, other, idleSince);
+    }
+
+    public HostPower withStarted() {
+        return new HostPower(state, since, order, cause, true, use, permit, stopRequested, failure, idleSince);
+    }
+
+    public HostPower with(MachineUse newUse) {
+        return new HostPower(state, since, order, cause, started, newUse, permit, stopRequested, failure, idleSince);
+    }
+
+    public HostPower withPermit(Optional<PowerPermit> newPermit) {
+        return new HostPower(state, since, order, cause, started, use, newPermit, stopRequested, failure, idleSince);
+    }
+
+    public HostPower withStopRequested(boolean requested) {
+        return new HostPower(state, since, order, cause, started, use, permit, requested, failure, idleSince);
+    }
+
+    public HostPower withIdleSince(Optional<LogTime> time) {
+        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, failure, time);
+    }
+}

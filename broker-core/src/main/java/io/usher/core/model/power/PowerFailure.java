@@ -1,0 +1,32 @@
+package io.usher.core.model.power;
+
+import io.usher.core.model.Identifier;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.Range;
+import java.time.Duration;
+
+/**
+ * The latest failed action on a machine.
+ *
+ * @param reason for people, at most 512 characters
+ * @param count failures of this action in a row, from 1
+ */
+public record PowerFailure(PowerAction action, String reason, LogTime time, int count) {
+
+    /** Longest reason in characters. */
+    public static final int MAX_REASON = 512;
+
+    static final int MAX_COUNT = 1_000_000;
+
+    private static final int MAX_DOUBLINGS = 6;
+
+    public PowerFailure {
+        Identifier.requireText("reason", reason, MAX_REASON);
+        Range.require("number of failures", count, 1, MAX_COUNT);
+    }
+
+    /** Until when the brokers do not repeat the action: 2 minutes, doubled with each failure up to 64. */
+    public LogTime pauseEnds() {
+        return time.plus(Duration.ofMinutes(1L << Math.min(count, MAX_DOUBLINGS)));
+    }
+}

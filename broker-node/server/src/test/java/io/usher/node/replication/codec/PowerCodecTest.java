@@ -1,0 +1,41 @@
+package io.usher.node.replication.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.command.ChangeSettings;
+import io.usher.core.command.Command;
+import io.usher.core.command.CreatePool;
+import io.usher.core.command.UpdateHost;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.proto.internal.v1.HostRecord;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PowerCodecTest {
+
+    @Test
+    void keepsMachinesAndPoliciesInCommandsAndOutOfOlderLogs() {
+        Command pool = new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS.with(PowerSamples.POLICY));
+        Command host = new UpdateHost(new HostId("h1"), Optional.empty(), PowerSamples.SETTINGS);
+        for (Command command : List.of(pool, host, new ChangeSettings(List.of(pool), 1))) {
+            Proposal proposal = new Proposal(Optional.empty(), command);
+            assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
+            assertThat(command.needs()).isEqualTo(FeatureLevel.POWER);
+        }
+    }
+
+    @Test
+    void keepsThePowerOfAHost() {
+        Host host = ModelSamples.HOST
+                .withSettings(PowerSamples.SETTINGS, ModelSamples.HOST.changed())
+                .with(PowerSamples.POWER);
+        RecordCodec<Host> codec = new RecordCodec<>(Host.class, HostRecord.getDescriptor(), "a host");
+
+        assertThat(codec.decode(codec.encode(host).newCodedInput())).isEqualTo(host);
+    }
+}
