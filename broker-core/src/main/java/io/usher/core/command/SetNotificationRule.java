@@ -10,6 +10,9 @@ public record SetNotificationRule(NotificationRuleId id, NotificationCondition c
 
     @Override
     public FeatureLevel needs() {
+        if (condition.measure() == NotificationMeasure.FAILED_HOSTS) {
+            return FeatureLevel.POWER;
+        }
         if (condition.measure().countsGateways()) {
             return FeatureLevel.SECURITY;
         }

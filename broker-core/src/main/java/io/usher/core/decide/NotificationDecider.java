@@ -185,6 +185,10 @@ public final class NotificationDecider {
             case SEATS -> usage.percent();
             case SESSIONS -> (int) usage.sessions();
             case LOST_HOSTS -> (int) usage.lostHosts();
+            case FAILED_HOSTS ->
+                (int) condition.pool().map(view::hostsOf).orElseGet(view::hosts).stream()
+                        .filter(condition.measure()::counts)
+                        .count();
             case STOPPED_SCHEDULES -> (int) usage.stoppedSchedules();
             case DOWN_GATEWAYS, EXPIRING_GATEWAYS ->
                 (int) view.security().gateways().stream()

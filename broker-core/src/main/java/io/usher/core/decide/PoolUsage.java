@@ -1,14 +1,16 @@
 package io.usher.core.decide;
 
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
 
 /**
  * The use of hosts, in the figures that notifications measure.
  *
- * @param seats of open hosts
+ * @param seats of open hosts, and of those that would be open if they were running
  * @param seated those of them that are taken
  */
 record PoolUsage(long hosts, long lostHosts, long seats, long seated, long sessions, long stoppedSchedules) {
@@ -24,7 +26,7 @@ record PoolUsage(long hosts, long lostHosts, long seats, long seated, long sessi
                 .count();
         PoolUsage usage = new PoolUsage(0, 0, 0, 0, 0, stopped);
         for (Host host : view.hostsOf(pool)) {
-            SeatUse use = host.isOpen() ? SeatUse.of(view, host) : NO_SEATS;
+            SeatUse use = host.isOpen() || isResting(host) ? SeatUse.of(view, host) : NO_SEATS;
             usage = usage.plus(new PoolUsage(
                     1,
                     host.isLost() ? 1 : 0,
@@ -38,6 +40,12 @@ record PoolUsage(long hosts, long lostHosts, long seats, long seated, long sessi
 
     static PoolUsage of(BrokerView view) {
         return view.pools().stream().map(pool -> of(view, pool.id())).reduce(NONE, PoolUsage::plus);
+    }
+
+    private static boolean isResting(Host host) {
+        return host.powerState() != PowerState.ON
+                && host.powerState() != PowerState.FAILED
+                && host.settings().logonControl() == LogonControl.ENABLED;
     }
 
     private PoolUsage plus(PoolUsage other) {

@@ -6,7 +6,6 @@ import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.NotificationCondition;
-import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.state.BrokerView;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.List;
  * The current state of a condition when its notification is sent, which may be later than its review.
  *
  * @param found value of the measure
- * @param lostHosts the first of the lost hosts, in order of id; empty for other measures
+ * @param lostHosts the first of the lost or failed hosts that the measure counts, in order of id
  * @param gateways the first of the gateways that the measure counts, in order of name
  */
 public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> gateways) {
@@ -31,7 +30,7 @@ public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> ga
     /** Reads each host that the condition covers. */
     public static ConditionNow of(BrokerView view, NotificationCondition condition) {
         int found = NotificationDecider.measure(view, condition);
-        if (condition.measure() != NotificationMeasure.LOST_HOSTS) {
+        if (condition.measure().countsGateways()) {
             return new ConditionNow(
                     found,
                     List.of(),
@@ -45,7 +44,7 @@ public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> ga
         return new ConditionNow(
                 found,
                 hosts.stream()
-                        .filter(Host::isLost)
+                        .filter(condition.measure()::counts)
                         .map(Host::id)
                         .sorted()
                         .limit(MAX_NAMES)

@@ -12,6 +12,7 @@ import io.usher.core.model.pool.Counters;
 import io.usher.core.model.pool.DedicationPolicy;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SessionPolicy;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.LabelPolicy;
 import io.usher.core.model.resource.ResourceKind;
@@ -42,6 +43,7 @@ final class FieldDefaults {
             Map.entry(SessionPolicy.class, SessionPolicy.ONE_PER_USER),
             Map.entry(UserLimit.class, UserLimit.NONE),
             Map.entry(AutoscalePolicy.class, AutoscalePolicy.NONE),
+            Map.entry(PowerPolicy.class, PowerPolicy.DEFAULTS),
             Map.entry(DedicationPolicy.class, DedicationPolicy.NONE),
             Map.entry(LabelPolicy.class, LabelPolicy.NONE),
             Map.entry(ResourceLimit.class, ResourceLimit.NONE),

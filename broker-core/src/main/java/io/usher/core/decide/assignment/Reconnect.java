@@ -10,6 +10,7 @@ import io.usher.core.event.SessionChange;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.power.HostPower;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
@@ -70,7 +71,7 @@ final class Reconnect {
             return Ruling.refuse(RefusalReason.HOST_DISABLED, "session", session.id(), "host", host.id());
         }
         // Only a session that began without a broker can be there.
-        if (host.power().filter(power -> power.mayGoOff(context.now())).isPresent()) {
+        if (host.power().filter(HostPower::mayGoOff).isPresent()) {
             return Ruling.refuse(RefusalReason.HOST_POWER_BUSY, "host", host.id());
         }
         if (isTicketNeeded(command, session)) {

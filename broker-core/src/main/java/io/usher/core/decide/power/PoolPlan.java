@@ -64,8 +64,7 @@ final class PoolPlan {
         hosts.values().stream()
                 .filter(host -> policy.autoscale() && isEnabled(host) && mayStart(host))
                 .sorted(Comparator.comparing(Host::isLost)
-                        .thenComparing(host -> host.powerState() == PowerState.FAILED)
-                        .thenComparing(host -> PowerChanges.power(host).mayBeStopped(now)))
+                        .thenComparing(host -> host.powerState() == PowerState.FAILED))
                 .forEach(host -> startable.add(host.id()));
     }
 

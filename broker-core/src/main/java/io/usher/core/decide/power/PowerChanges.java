@@ -9,11 +9,11 @@ import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
-import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The transitions of a host's power. All hosts that are passed have a machine, except where stated. */
 public final class PowerChanges {
@@ -77,7 +77,7 @@ public final class PowerChanges {
         boolean isEmpty = !isInUse(host);
         Host off = host.with(power.succeeded(action)
                 .with(action == PowerAction.RESET && isEmpty ? MachineUse.RESET : power.use())
-                .withPermit(power.permit().filter(PowerPermit::shared))
+                .withPermit(Optional.empty())
                 .withStopRequested(false)
                 .in(PowerState.OFF, power.cause(), now, position));
         return host.isUp() && isEmpty && !isAgentless(host)
@@ -132,7 +132,10 @@ public final class PowerChanges {
     private Host interrupted(Host host) {
         HostPower power = power(host);
         return power.stopRequested()
-                ? failed(host, power.dueAction(now).orElseThrow(), "a user has logged on meanwhile")
+                ? failed(
+                        host,
+                        power.state() == PowerState.STOPPING ? PowerAction.STOP : PowerAction.RESET,
+                        "a user has logged on meanwhile")
                 : on(host);
     }
 
@@ -144,8 +147,7 @@ public final class PowerChanges {
     private Host timedOut(Host host, PowerAction action) {
         HostPower power = power(host);
         Duration timeout = policy(host).startTimeout();
-        LogTime from = power.permit().map(PowerPermit::expires).orElse(LogTime.ZERO);
-        if (from.max(power.since()).plus(timeout).isAfter(now)) {
+        if (power.since().plus(timeout).isAfter(now)) {
             return host;
         }
         if (action == PowerAction.STOP) {

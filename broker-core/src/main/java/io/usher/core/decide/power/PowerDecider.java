@@ -100,12 +100,13 @@ public final class PowerDecider {
     /** After a failed stop, an administrator's start says that the machine will not shut down any more. */
     private Ruling start(Host found) {
         Host host = found.with(PowerChanges.power(found).withStopRequested(false));
+        if (PowerChanges.power(host).mayBeStopped(context.now())) {
+            return busy(host);
+        }
         if (PowerChanges.isStartable(host)) {
             return changed(changes.begin(host, PowerAction.START, PowerCause.ADMINISTRATOR));
         }
-        boolean isOverFailure = host.powerState() == PowerState.FAILED
-                && !PowerChanges.power(host).mayBeStopped(context.now());
-        return isOverFailure ? changed(changes.on(host)) : busy(host);
+        return host.powerState() == PowerState.FAILED ? changed(changes.on(host)) : busy(host);
     }
 
     private Optional<Ruling> refuseInUse(Host host) {
@@ -129,17 +130,19 @@ public final class PowerDecider {
 
     private Ruling permit(Host host, Duration limit) {
         HostPower power = PowerChanges.power(host);
-        if (!power.isGoingDown()) {
+        if (!power.isGoingDown() || power.dueAction(context.now()).isEmpty()) {
             return stale(host);
         }
         LogTime expires = context.now().plus(limit);
         // Even after the earlier one has expired, its holder's report may arrive and must not end this one.
         PowerPermit permit = power.permit()
+                .filter(earlier -> !power.started())
                 .map(earlier -> new PowerPermit(expires.max(earlier.expires()), true))
                 .orElse(new PowerPermit(expires, false));
         return refuseInUse(host)
-                .orElseGet(() ->
-                        changed(host.with(power.withPermit(Optional.of(permit)).withStopRequested(true))));
+                .orElseGet(() -> changed(host.with(power.withPermit(Optional.of(permit))
+                        .withStopRequested(true)
+                        .withStarted(false))));
     }
 
     private Ruling report(Host host, Optional<String> failure) {
@@ -152,7 +155,11 @@ public final class PowerDecider {
             return changed(changes.failed(host, action.get(), failure.get()));
         }
         if (action.get() == PowerAction.START) {
-            return changed(host.with(power.withStarted()));
+            return changed(host.with(power.withStarted(true)));
+        }
+        if (power.permit().filter(PowerPermit::shared).isPresent()) {
+            return changed(host.with(power.in(power.state(), power.cause(), context.now(), context.position())
+                    .withStarted(true)));
         }
         Host off = changes.off(host, action.get());
         List<Event> events = new ArrayList<>(List.of(PowerChanges.event(off)));

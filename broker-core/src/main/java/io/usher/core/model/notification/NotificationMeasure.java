@@ -2,6 +2,8 @@ package io.usher.core.model.notification;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.power.PowerState;
 
 /** The measure of a notification rule, for one pool or for the whole site. */
 public enum NotificationMeasure {
@@ -19,7 +21,15 @@ public enum NotificationMeasure {
     /** Gateways that are down or stopped. */
     DOWN_GATEWAYS,
     /** Running gateways with a certificate that is about to expire. */
-    EXPIRING_GATEWAYS;
+    EXPIRING_GATEWAYS,
+    /** Hosts whose machine failed to start, stop or reset. */
+    FAILED_HOSTS;
+
+    /** Whether this measure counts the host. */
+    public boolean counts(Host host) {
+        return (this == LOST_HOSTS && host.isLost())
+                || (this == FAILED_HOSTS && host.powerState() == PowerState.FAILED);
+    }
 
     public boolean countsGateways() {
         return this == DOWN_GATEWAYS || this == EXPIRING_GATEWAYS;

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param since when the state began
  * @param order position at which the state began; reports of drivers name it
- * @param started whether the driver has started the machine, while the state is STARTING
+ * @param started whether a driver has carried out the order, which did not end the state
  * @param permit given for the latest stop or reset; the host gets no user while it is valid
  * @param stopRequested whether the machine may have been asked to shut down, and was not seen off since. It may obey at
  *     any time, so the host gets no user
@@ -41,10 +41,16 @@ public record HostPower(
             Optional.empty(),
             Optional.empty());
 
-    /** The action that the primary has to carry out now. A start waits until no late stop can undo it. */
+    /**
+     * The action that the primary has to carry out now. A stop or a reset that several brokers were permitted is
+     * repeated when the permit is over: only then is it certain that no call follows the confirmation.
+     */
     public Optional<PowerAction> dueAction(LogTime now) {
+        if (started && (state == PowerState.STARTING || mayBeStopped(now))) {
+            return Optional.empty();
+        }
         return switch (state) {
-            case STARTING -> started || mayBeStopped(now) ? Optional.empty() : Optional.of(PowerAction.START);
+            case STARTING -> Optional.of(PowerAction.START);
             case STOPPING -> Optional.of(PowerAction.STOP);
             case RESETTING -> Optional.of(PowerAction.RESET);
             case ON, OFF, FAILED -> Optional.empty();
@@ -57,8 +63,8 @@ public record HostPower(
     }
 
     /** Whether the machine may still be switched off, by a late call or by a request that it has received. */
-    public boolean mayGoOff(LogTime now) {
-        return isGoingDown() || stopRequested || mayBeStopped(now);
+    public boolean mayGoOff() {
+        return isGoingDown() || stopRequested;
     }
 
     /** Whether it is being stopped or reset. */
@@ -105,8 +111,8 @@ public record HostPower(
         return new HostPower(state, since, order, cause, started, use, permit, stopRequested, other, idleSince);
     }
 
-    public HostPower withStarted() {
-        return new HostPower(state, since, order, cause, true, use, permit, stopRequested, failure, idleSince);
+    public HostPower withStarted(boolean done) {
+        return new HostPower(state, since, order, cause, done, use, permit, stopRequested, failure, idleSince);
     }
 
     public HostPower with(MachineUse newUse) {

@@ -95,6 +95,7 @@ public final class NotificationMessages {
             case SEATS -> found + "% of the seats of " + where + " are in use";
             case SESSIONS -> where + " has " + counted(found, "session");
             case LOST_HOSTS -> counted(found, "host") + " of " + where + (found == 1 ? " is lost" : " are lost");
+            case FAILED_HOSTS -> counted(found, "host") + " of " + where + " failed to start, stop or reset";
             case STOPPED_SCHEDULES -> counted(found, "schedule") + " of " + where + " aborted the latest run";
             case DOWN_GATEWAYS -> counted(found, "gateway") + " of " + where + (found > 1 ? " are down" : " is down");
             case EXPIRING_GATEWAYS -> where + " has " + counted(found, "gateway") + " with an expiring certificate";

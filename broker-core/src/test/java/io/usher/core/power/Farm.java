@@ -1,0 +1,172 @@
+package io.usher.core.power;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.Broker;
+import io.usher.core.command.AdmitNext;
+import io.usher.core.command.Answer;
+import io.usher.core.command.Command;
+import io.usher.core.command.CommandContext;
+import io.usher.core.command.ExpireLeases;
+import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.Reply;
+import io.usher.core.command.ReportPower;
+import io.usher.core.forecast.DuePower;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerState;
+import io.usher.core.model.session.Session;
+import io.usher.core.state.BrokerView;
+import io.usher.core.state.StateImage;
+import io.usher.core.state.StateImageBuilder;
+import io.usher.core.transcript.StepText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** A site at the feature level of power, with a clock, and the machines of its hosts as they really are. */
+final class Farm {
+
+    private final SortedMap<HostId, Guest> guests = new TreeMap<>();
+    private Broker broker = Broker.empty();
+    private LogTime now = LogTime.ZERO;
+    private long index;
+
+    Farm() {
+        tell("FoundSite id=main featureLevel=4");
+    }
+
+    /** Adds a pool with a desktop of the same name, and running hosts that are named after it and numbered from 1. */
+    Farm pool(String id, int hosts, String settings) {
+        accept("CreatePool id=" + id + " " + settings);
+        accept("CreateResource id=" + id + " pools=[" + id + "]");
+        for (int number = 1; number <= hosts; number++) {
+            Guest guest = new Guest(this, new HostId(id + number), new PoolId(id));
+            guests.put(guest.id, guest);
+            guest.powerOn();
+            guest.speak();
+            accept("UpdateHost id=" + guest.id + " machine=kvm:" + guest.id);
+        }
+        return this;
+    }
+
+    /** Applies a command in the language of the transcripts. */
+    Reply tell(String command) {
+        return apply(new StepText().read(command).command());
+    }
+
+    void accept(String command) {
+        assertThat(tell(command)).as(command).isInstanceOf(Answer.class);
+    }
+
+    Reply apply(Command command) {
+        return broker.apply(new CommandContext(new LogPosition(++index, 0), now, Optional.empty()), command)
+                .reply();
+    }
+
+    /** Changes the power of every host behind the core's back. */
+    void tamper(UnaryOperator<HostPower> change) {
+        StateImage image = broker.image();
+        List<Host> hosts = image.hosts().stream()
+                .map(host -> host.power().map(change).map(host::with).orElse(host))
+                .toList();
+        if (!hosts.equals(image.hosts())) {
+            broker = Broker.restore(new StateImageBuilder(image).hosts(hosts).build());
+        }
+    }
+
+    /** What the primary does every second, except for calling drivers. Time zones are one hour east. */
+    void review() {
+        apply(new ExpireLeases(100));
+        DuePower.of(view(), now, zone -> 3_600).forEach(this::apply);
+        for (Pool pool : List.copyOf(view().pools())) {
+            for (int left = view().queueOf(pool.id()).size(); left > 0; left--) {
+                apply(new AdmitNext(pool.id()));
+            }
+        }
+    }
+
+    /** Carries out the due action of a host, with a driver that works. */
+    void drive(HostId id) {
+        HostPower power = power(id.value());
+        power.dueAction(now).ifPresent(action -> {
+            if (action != PowerAction.START) {
+                assertThat(apply(new PermitPowerCall(id, power.order(), Duration.ofMinutes(1))))
+                        .isInstanceOf(Answer.class);
+            }
+            guest(id.value()).obey(action);
+            apply(new ReportPower(id, power.order(), Optional.empty()));
+        });
+    }
+
+    /** Reports that the due action of a host has failed. */
+    void fail(String host, String reason) {
+        assertThat(apply(new ReportPower(new HostId(host), power(host).order(), Optional.of(reason))))
+                .isInstanceOf(Answer.class);
+    }
+
+    /** Lets primary, drivers and agents work without the passing of time, until a reset and a start can be over. */
+    Farm settle() {
+        for (int round = 0; round < 4; round++) {
+            guests.values().forEach(Guest::speak);
+            review();
+            guests.keySet().forEach(this::drive);
+        }
+        return this;
+    }
+
+    Farm after(Duration time) {
+        now = now.plus(time);
+        return this;
+    }
+
+    Reply click(String user, String resource) {
+        return tell("AssignSession user=" + user + " resource=" + resource + " mayWait=1800s");
+    }
+
+    /** Lets every user with a ticket in. */
+    void arrive() {
+        for (Session session : List.copyOf(view().sessions())) {
+            guest(session.host().value()).admit(session);
+        }
+    }
+
+    BrokerView view() {
+        return broker.view();
+    }
+
+    LogTime now() {
+        return now;
+    }
+
+    Host host(String id) {
+        return view().host(new HostId(id)).orElseThrow();
+    }
+
+    HostPower power(String host) {
+        return host(host).power().orElseThrow();
+    }
+
+    /** The power states of all hosts, in order of id. */
+    List<PowerState> states() {
+        return view().hosts().stream().map(Host::powerState).toList();
+    }
+
+    Guest guest(String host) {
+        return Objects.requireNonNull(guests.get(new HostId(host)));
+    }
+
+    List<Guest> guests() {
+        return List.copyOf(guests.values());
+    }
+}

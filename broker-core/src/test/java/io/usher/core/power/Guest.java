@@ -1,0 +1,165 @@
+package io.usher.core.power;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.command.Answer;
+import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.RedeemTicket;
+import io.usher.core.command.RegisterHost;
+import io.usher.core.command.Reply;
+import io.usher.core.command.ReportInventory;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A machine with its agent and its users. It fails the test when it is switched off under one of them. */
+final class Guest {
+
+    static final String UNDER_A_USER = "switched off under a user";
+    static final String USED_BEFORE = "given to a user with the files of another";
+
+    final HostId id;
+
+    private final Farm farm;
+    private final PoolId pool;
+    private final SortedMap<SessionId, InventoryEntry> sessions = new TreeMap<>();
+    private boolean isRunning;
+    private boolean isShuttingDown;
+    private Optional<UserName> filesOf = Optional.of(new UserName("installer"));
+    private int boots;
+    private long epoch;
+    private int arrivals;
+
+    Guest(Farm farm, HostId id, PoolId pool) {
+        this.farm = farm;
+        this.id = id;
+        this.pool = pool;
+    }
+
+    void obey(PowerAction action) {
+        if (action == PowerAction.START) {
+            powerOn();
+            return;
+        }
+        // A user whose session was given up while its host was lost has moved to another one.
+        assertThat(sessions.keySet()).as("%s is %s", id, UNDER_A_USER).noneMatch(this::isLive);
+        crash();
+        filesOf = filesOf.filter(user -> action != PowerAction.RESET);
+    }
+
+    void powerOn() {
+        boots += isRunning ? 0 : 1;
+        isRunning = true;
+    }
+
+    /** Goes off for a reason that is not the brokers'. */
+    void crash() {
+        isRunning = false;
+        isShuttingDown = false;
+        sessions.clear();
+    }
+
+    /** Accepts a request to shut down, and takes its time. */
+    void beginShutdown() {
+        isShuttingDown = isRunning;
+    }
+
+    void finishShutdown() {
+        if (isShuttingDown) {
+            obey(PowerAction.STOP);
+        }
+    }
+
+    /** The agent registers and lists the sessions. */
+    void speak() {
+        register();
+        if (isRunning) {
+            sessions.keySet()
+                    .removeIf(session -> !isLive(session)
+                            || farm.view().session(session).orElseThrow().isLoggingOff());
+            farm.apply(new ReportInventory(
+                    id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of()));
+        }
+    }
+
+    void register() {
+        if (isRunning) {
+            farm.apply(new RegisterHost(id, pool, "run" + boots, id + ":3389", HostSettings.DEFAULTS));
+        }
+    }
+
+    /** The primary has not heard the agent for too long. */
+    void fallSilent() {
+        farm.apply(new MarkHostLost(id, incarnation(), Duration.ofMinutes(1)));
+    }
+
+    void admit(Session session) {
+        if (!isRunning || !farm.host(id.value()).registration().agentInstance().equals("run" + boots)) {
+            return;
+        }
+        Reply reply = farm.apply(new RedeemTicket(
+                id, incarnation(), ++epoch, session.id(), session.grant().fence(), false));
+        if (reply instanceof Answer) {
+            if (farm.view().pool(pool).orElseThrow().settings().powerPolicy().resetAfterLogOff()) {
+                assertThat(filesOf.orElse(session.user()))
+                        .as("%s is %s", id, USED_BEFORE)
+                        .isEqualTo(session.user());
+            }
+            filesOf = Optional.of(session.user());
+            arrivals++;
+            list(session.id(), session.user(), ObservedState.ACTIVE);
+        }
+    }
+
+    void disconnectAll() {
+        new TreeMap<>(sessions).forEach((session, entry) -> list(session, entry.user(), ObservedState.DISCONNECTED));
+    }
+
+    void logOffAll() {
+        sessions.clear();
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    boolean isShuttingDown() {
+        return isShuttingDown;
+    }
+
+    int boots() {
+        return boots;
+    }
+
+    int arrivals() {
+        return arrivals;
+    }
+
+    private void list(SessionId session, UserName user, ObservedState state) {
+        sessions.put(session, new InventoryEntry(session.toString(), Optional.of(session), user, state, false));
+    }
+
+    private boolean isLive(SessionId session) {
+        return farm.view()
+                .session(session)
+                .filter(found -> found.state() != SessionState.ENDED)
+                .isPresent();
+    }
+
+    private HostIncarnation incarnation() {
+        return farm.host(id.value()).incarnation();
+    }
+}
