@@ -170,6 +170,7 @@ public final class BrokerNode implements AutoCloseable {
                 new BrokerId(config.brokerId()),
                 new SiteId(config.siteId()),
                 new PingSchedule(config.pingInterval()),
+                config.drivers(),
                 timing);
     }
 

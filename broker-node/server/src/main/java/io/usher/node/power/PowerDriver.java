@@ -15,6 +15,11 @@ public interface PowerDriver {
         UNKNOWN
     }
 
+    /** Whether it can stop and reset machines at all. */
+    default boolean canSwitchOff() {
+        return true;
+    }
+
     State state(DriverCall call) throws DriverException, InterruptedException;
 
     /** Switches the machine on. */

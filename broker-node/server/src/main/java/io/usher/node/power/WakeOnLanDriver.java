@@ -25,6 +25,11 @@ final class WakeOnLanDriver implements PowerDriver {
     }
 
     @Override
+    public boolean canSwitchOff() {
+        return false;
+    }
+
+    @Override
     public State state(DriverCall call) {
         return State.UNKNOWN;
     }

@@ -2,9 +2,12 @@ package io.usher.node.primary;
 
 import io.usher.core.command.ReviewScaling;
 import io.usher.core.forecast.DueNotifications;
+import io.usher.core.forecast.DuePower;
 import io.usher.core.forecast.DueScaling;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.power.DriverSettings;
 import io.usher.node.process.AlignedTimer;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.PrimaryListener;
@@ -12,8 +15,12 @@ import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,13 +29,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tasks of this broker while it is the primary: it renews leases, declares silent hosts lost, reports loads and
- * ends leases. They start with every term and stop with it. As {@link HostPings} it answers only while this broker
- * leads. Thread-safe.
+ * The tasks of this broker while it is the primary: it renews leases, declares silent hosts lost, reports loads, ends
+ * leases and switches machines on and off. They start with every term and stop with it. As {@link HostPings} it answers
+ * only while this broker leads. Thread-safe.
  */
 public final class PrimaryDuties implements PrimaryListener, HostPings {
 
@@ -56,7 +64,8 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     public record Timing(LongSupplier nanoTime, ScheduledExecutorService timer) {}
 
     /** The tasks of one term. */
-    private record TermTasks(PrimaryTerm term, HostMonitor hosts, LoadReporter loads, List<Future<?>> timers) {}
+    private record TermTasks(
+            PrimaryTerm term, HostMonitor hosts, LoadReporter loads, PowerReconciler power, List<Future<?>> timers) {}
 
     private final ReplicatedBroker broker;
     private final BrokerId self;
@@ -65,6 +74,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     private final ScheduledExecutorService timer;
     private final NanoClock clock;
     private final OutageWatch outages;
+    private final Map<String, PowerReconciler.Driver> drivers;
     private volatile Optional<TermTasks> tasks = Optional.empty();
 
     /**
@@ -74,13 +84,20 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
      * @param site id of the site, to found it if it is new
      * @param schedule how often agents ping
      */
-    public PrimaryDuties(ReplicatedBroker broker, BrokerId self, SiteId site, PingSchedule schedule, Timing timing) {
+    public PrimaryDuties(
+            ReplicatedBroker broker,
+            BrokerId self,
+            SiteId site,
+            PingSchedule schedule,
+            List<DriverSettings> drivers,
+            Timing timing) {
         this.broker = broker;
         this.self = self;
         this.site = site;
         this.schedule = schedule;
         this.timer = timing.timer();
         this.clock = timing.nanoTime()::getAsLong;
+        this.drivers = drivers.stream().collect(Collectors.toMap(DriverSettings::name, PowerReconciler.Driver::of));
         this.outages = new OutageWatch(clock);
     }
 
@@ -99,6 +116,8 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
                 term, broker, (view, now) -> DueScaling.isDue(view, now) ? List.of(new ReviewScaling()) : List.of());
         Reviewer notifications = new Reviewer(term, broker, DueNotifications::of);
         Reviewer gateways = new Reviewer(term, broker, new OverdueGateways(clock));
+        Reviewer demand = new Reviewer(term, broker, (view, now) -> DuePower.of(view, now, zone -> offset(zone, now)));
+        PowerReconciler power = new PowerReconciler(term, broker, clock, drivers);
         SiteFounder founder = new SiteFounder(term, broker, site);
         List<Future<?>> timers = List.of(
                 repeat("leadership", lead::tick, LEAD_TICK),
@@ -109,9 +128,11 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
                 repeat("the queue", queue::tick, QUEUE_TICK),
                 repeat("schedules", schedules::tick, SCHEDULE_TICK),
                 repeat("scaling", scaling::tick, SCALING_TICK),
+                repeat("the demand for machines", demand::tick, SCALING_TICK),
+                repeat("power", power::tick, PowerReconciler.TICK),
                 repeat("gateways", gateways::tick, NOTIFICATION_TICK),
                 repeat("notifications", notifications::tick, NOTIFICATION_TICK));
-        tasks = Optional.of(new TermTasks(term, hosts, loads, timers));
+        tasks = Optional.of(new TermTasks(term, hosts, loads, power, timers));
         LOG.info("tasks of the primary start, term={}", term.number());
     }
 
@@ -150,10 +171,24 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         return tasks.isPresent();
     }
 
+    /** Seconds ahead of UTC. A zone that only a newer JDK knows must not stop the pools in other zones. */
+    private static int offset(String zone, LogTime now) {
+        try {
+            return ZoneId.of(zone)
+                    .getRules()
+                    .getOffset(Instant.ofEpochMilli(now.epochMillis()))
+                    .getTotalSeconds();
+        } catch (DateTimeException e) {
+            LOG.debug("unknown time zone {}: using UTC", zone, e);
+            return 0;
+        }
+    }
+
     private void end() {
         tasks.ifPresent(present -> {
             present.timers().forEach(running -> running.cancel(false));
             present.hosts().end();
+            present.power().end();
         });
         tasks = Optional.empty();
     }

@@ -36,6 +36,7 @@ class RoutedHostPingsTest {
             new BrokerId("b1"),
             new SiteId("test"),
             new PingSchedule(Duration.ofSeconds(1)),
+            List.of(),
             new PrimaryDuties.Timing(System::nanoTime, timer));
     private final OtherPrimary other = new OtherPrimary();
     private final RoutedHostPings pings = new RoutedHostPings(duties, other, timer);

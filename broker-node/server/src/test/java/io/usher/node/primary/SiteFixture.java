@@ -38,7 +38,7 @@ final class SiteFixture {
 
     final LocalReplicatedBroker broker = new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
     final LocalTerm term = new LocalTerm(broker);
-    private long nanos = -Duration.ofHours(1).toNanos();
+    private final AtomicLong nanos = new AtomicLong(-Duration.ofHours(1).toNanos());
 
     SiteFixture() {
         broker.apply(new FoundSite(new SiteId("test"), "", SETTINGS));
@@ -50,7 +50,7 @@ final class SiteFixture {
     }
 
     NanoClock clock() {
-        return () -> nanos;
+        return nanos::get;
     }
 
     /** What a broker knows that has seen primaries without a break for long. */
@@ -66,7 +66,7 @@ final class SiteFixture {
     }
 
     void elapse(Duration time) {
-        nanos += time.toNanos();
+        nanos.addAndGet(time.toNanos());
         broker.elapse(time);
     }
 

@@ -45,6 +45,7 @@ class SuspendedPrimaryTest {
             new BrokerId("b1"),
             new SiteId("test"),
             new PingSchedule(Duration.ofSeconds(1)),
+            List.of(),
             new PrimaryDuties.Timing(site.clock()::nanoTime, timer));
 
     @AfterEach

@@ -1,0 +1,228 @@
+package io.usher.node.primary;
+
+import com.google.common.base.Ascii;
+import io.usher.core.command.Command;
+import io.usher.core.command.MarkHostOff;
+import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.Refusal;
+import io.usher.core.command.ReportPower;
+import io.usher.core.model.power.PowerFailure;
+import io.usher.node.power.DriverCall;
+import io.usher.node.power.DriverException;
+import io.usher.node.power.PowerDriver.State;
+import io.usher.node.primary.PowerReconciler.Driver;
+import io.usher.node.primary.PowerTask.Goal;
+import io.usher.node.replication.Committed;
+import io.usher.node.replication.Deadline;
+import io.usher.node.replication.PrimaryTerm;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out one {@link PowerTask} in steps, each of which takes at most the driver's timeout, and reports the result.
+ * A stop or a reset is called only under a permit from the log, and is done only when the driver says that the machine
+ * is off. Steps run one at a time, on any thread.
+ */
+final class PowerJob {
+
+    /** The pause between steps. */
+    static final Duration POLL = Duration.ofSeconds(2);
+
+    /** A guest that is still booting misses a request to shut down, so the request is repeated. */
+    static final Duration REPEAT_STOP = Duration.ofSeconds(10);
+
+    /** How long a machine may take to go off. */
+    static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(5);
+
+    static final Duration PROBE_INTERVAL = Duration.ofMinutes(1);
+
+    /** A call can fail because the machine has just changed state, or because another call holds a lock. */
+    static final int MAX_ERRORS = 3;
+
+    private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(PowerJob.class);
+
+    private final PowerTask task;
+    private final Optional<Driver> configured;
+    private final PrimaryTerm term;
+    private final NanoClock clock;
+
+    private long nextStep;
+    private long permitEnds;
+    private Optional<Long> firstRequest = Optional.empty();
+    private long lastRequest;
+    private int errors;
+    private Optional<Command> report = Optional.empty();
+
+    /** @param configured empty if this broker does not have the machine's driver */
+    PowerJob(PowerTask task, Optional<Driver> configured, PrimaryTerm term, NanoClock clock) {
+        this.task = task;
+        this.configured = configured;
+        this.term = term;
+        this.clock = clock;
+        this.nextStep = clock.nanoTime();
+        this.permitEnds = nextStep;
+    }
+
+    PowerTask task() {
+        return task;
+    }
+
+    /** When the next step is due, by the clock. */
+    long nextStep() {
+        return nextStep;
+    }
+
+    boolean isReady() {
+        return clock.nanoTime() - nextStep >= 0;
+    }
+
+    /** Blocks. A report that did not reach the log is proposed again, without another call to the driver. */
+    void step() throws InterruptedException {
+        try {
+            if (task.goal() == Goal.PROBE) {
+                probe();
+                return;
+            }
+            if (report.isEmpty()) {
+                advance();
+            }
+            if (report.isPresent()) {
+                commit(report.get());
+            }
+        } finally {
+            nextStep = clock.nanoTime() + (task.goal() == Goal.PROBE ? PROBE_INTERVAL : POLL).toNanos();
+        }
+    }
+
+    /** Where a driver cannot tell, as with wake-on-LAN, a silent machine is most likely asleep. */
+    private void probe() throws InterruptedException {
+        try {
+            Driver driver = driver();
+            if (driver.calls().state(call(driver)) != State.ON) {
+                commit(new MarkHostOff(task.host(), task.order()));
+            }
+        } catch (DriverException e) {
+            LOG.info("unknown whether lost host {} is off: {}", task.host(), e.getMessage());
+        }
+    }
+
+    private void advance() throws InterruptedException {
+        long begun = clock.nanoTime();
+        try {
+            Driver driver = driver();
+            if (task.goal() == Goal.START) {
+                LOG.info("starting machine {} of host {}", task.machine(), task.host());
+                driver.calls().start(call(driver));
+                conclude(Optional.empty());
+            } else if (driver.calls().canSwitchOff()) {
+                switchOff(driver);
+            } else {
+                // Without a permit, which would keep users off a host that is certain to stay on.
+                conclude(Optional.of("driver " + task.machine().driver() + " can only start machines"));
+            }
+        } catch (DriverException e) {
+            errors++;
+            boolean isHopeless =
+                    configured.map(driver -> hasPassed(driver.timeout(), begun)).orElse(true);
+            if (isHopeless || errors >= MAX_ERRORS) {
+                conclude(Optional.of(String.valueOf(e.getMessage())));
+            } else {
+                LOG.info("the driver of host {} failed; trying again: {}", task.host(), e.getMessage());
+            }
+        }
+    }
+
+    private void switchOff(Driver driver) throws DriverException, InterruptedException {
+        boolean isRequestDue =
+                firstRequest.isEmpty() || (task.goal() == Goal.STOP && hasPassed(REPEAT_STOP, lastRequest));
+        if (isRequestDue && !isPermitted(driver) && !obtainPermit(driver)) {
+            return;
+        }
+        DriverCall call = call(driver);
+        // Checked after the call's deadline was set, so that a pause of this broker in between cannot extend it.
+        if (isRequestDue && isPermitted(driver)) {
+            request(driver, call);
+        }
+        if (firstRequest.isEmpty()) {
+            return;
+        }
+        if (driver.calls().state(call) == State.OFF) {
+            conclude(Optional.empty());
+        } else if (task.goal() == Goal.RESET) {
+            conclude(Optional.of("the machine is still on after its reset"));
+        } else if (hasPassed(SHUTDOWN_LIMIT, firstRequest.get())) {
+            conclude(Optional.of("the machine is still on after " + SHUTDOWN_LIMIT.toMinutes() + " minutes"));
+        }
+    }
+
+    private void request(Driver driver, DriverCall call) throws DriverException, InterruptedException {
+        if (task.goal() == Goal.STOP) {
+            LOG.info("stopping machine {} of host {}", task.machine(), task.host());
+            driver.calls().stop(call);
+        } else {
+            LOG.info("resetting machine {} of host {}", task.machine(), task.host());
+            driver.calls().reset(call);
+        }
+        lastRequest = clock.nanoTime();
+        firstRequest = Optional.of(firstRequest.orElse(lastRequest));
+    }
+
+    private boolean isPermitted(Driver driver) {
+        return term.isCurrent()
+                && permitEnds - clock.nanoTime() >= driver.timeout().toNanos();
+    }
+
+    /** Long enough for the commit and for a call that begins in the first half. Most machines need only one. */
+    private boolean obtainPermit(Driver driver) throws InterruptedException {
+        Duration limit = driver.timeout().multipliedBy(2);
+        long asked = clock.nanoTime();
+        boolean isGranted = commit(new PermitPowerCall(task.host(), task.order(), limit));
+        if (isGranted) {
+            permitEnds = asked + limit.toNanos();
+        }
+        return isGranted;
+    }
+
+    private void conclude(Optional<String> failure) {
+        failure.ifPresent(reason -> LOG.warn("{} of host {} failed: {}", task.goal(), task.host(), reason));
+        report = Optional.of(new ReportPower(
+                task.host(),
+                task.order(),
+                failure.map(reason -> Ascii.truncate(reason, PowerFailure.MAX_REASON, "..."))));
+    }
+
+    /** Returns whether the command is known to have been carried out. */
+    private boolean commit(Command command) throws InterruptedException {
+        try {
+            Committed committed = term.propose(command, Deadline.after(PROPOSAL_TIME))
+                    .toCompletableFuture()
+                    .get();
+            return !(committed.reply() instanceof Refusal);
+        } catch (ExecutionException e) {
+            LOG.debug("{} was not committed; a later step tries again", command, e);
+            return false;
+        }
+    }
+
+    private Driver driver() throws DriverException {
+        return configured.orElseThrow(() -> new DriverException(
+                "the primary broker has no driver " + task.machine().driver() + "; add it to power.drivers"));
+    }
+
+    private DriverCall call(Driver driver) throws DriverException {
+        try {
+            return DriverCall.within(
+                    driver.timeout(), task.machine().id(), task.host().value());
+        } catch (IllegalArgumentException e) {
+            throw new DriverException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private boolean hasPassed(Duration time, long since) {
+        return clock.nanoTime() - since >= time.toNanos();
+    }
+}
