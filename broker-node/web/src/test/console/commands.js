@@ -15,6 +15,8 @@ import { addMachine, revoke } from "./join.js";
 import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
+import { editPower } from "./power-form.js";
+import { resetHost, setMachine, startHost, stopHost } from "./power.js";
 import { edit, publish, withdraw } from "./publish.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { editSchedule } from "./schedule-form.js";
@@ -46,6 +48,8 @@ const daily = {
   timeZone: "Europe/Berlin", steps: [{ offset: -900, action: "ACTION_DRAIN", text: "" }], batchSize: 0,
   allowBelowMinimum: false
 };
+const poweredLab = { ...lab, etag: "", stopDelay: 900, startTimeout: 300 };
+const scheduled = { scheduledMinimums: [{ window: "daily 08:00-09:00", hosts: 1 }], holidays: ["2027-01-01"] };
 
 const unbranded = { title: "", logo: "", color: "", signInNotice: "", helpDesk: "", etag: "" };
 
@@ -118,6 +122,18 @@ const FORMS = [
     sessionSharing: true
   }],
   [editPool(timedLab, inherited), { maxSessionsPerHost: "", disconnectedTimeout: "", lingerTimeout: "90m" }],
+  [setMachine({ name: "hosts/l1", etag: "", machine: "" }), { machine: "kvm:it's l1" }],
+  [setMachine({ name: "hosts/l1", etag: "", machine: "kvm:it's l1" }), { machine: "" }],
+  [setMachine({ name: "hosts/d1", etag: "", machine: "" }), { machine: "kvm:d1" }],
+  [startHost({ name: "hosts/d1" })],
+  [stopHost({ name: "hosts/d1" })],
+  [resetHost({ name: "hosts/spare" })],
+  [editPower(poweredLab), {
+    autoPower: true, minRunningHosts: "1", spareSeats: "2", stopDelay: "0s", startTimeout: "90 s",
+    scheduledMinimums: "Mon-Fri 7:30 - 18:00 = 4\n\nsat, sun 09:00-12:00=1", holidays: "2027-01-01,\n2027-12-24",
+    timeZone: "Europe/Berlin", resetAfterLogOff: true, stopAgentless: true
+  }],
+  [editPower({ ...poweredLab, ...scheduled, autoPower: true }), { scheduledMinimums: "", holidays: "" }],
   [grantRole(), { identity: "group:help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
   [unlock("-alice")],

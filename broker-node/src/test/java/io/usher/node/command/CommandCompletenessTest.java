@@ -134,7 +134,7 @@ class CommandCompletenessTest {
     @BeforeEach
     void aSiteBehindTheRealApi() throws IOException {
         broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
-        Calls calls = new Calls(new Recorder(), new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
+        Calls calls = new Calls(new Recorder(), new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm")));
         WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);
         Tickets tickets = new Tickets(BrokerKey.ephemeral(), Runnable::run);
         FakeControl control = new FakeControl(broker);

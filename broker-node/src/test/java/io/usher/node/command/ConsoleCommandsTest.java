@@ -69,6 +69,7 @@ class ConsoleCommandsTest {
                 "resource create locked --pool=office --folder=writing --display-name=Locked --default-rule=deny"
                         .concat(" --icon=code --rule=some:allow;group=staff")
                         .split(" "));
+        usher(broker, "host add spare --pool=desks --agentless --machine=kvm:spare".split(" "));
         registerStoppedGateway(broker);
         return broker;
     }

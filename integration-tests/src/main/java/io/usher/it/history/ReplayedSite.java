@@ -18,7 +18,7 @@ import io.usher.node.api.mapping.AgentMapping;
 import io.usher.node.api.mapping.BindingMapping;
 import io.usher.node.api.mapping.BrokerMapping;
 import io.usher.node.api.mapping.FolderMapping;
-import io.usher.node.api.mapping.HostCounts;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.PoolMapping;

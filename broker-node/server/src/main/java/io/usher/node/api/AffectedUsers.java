@@ -4,7 +4,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.mapping.HostCounts;
+import io.usher.node.api.counts.HostCounts;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import io.usher.node.api.power.PowerWarnings;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.SetLogTime;
@@ -157,7 +158,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setFeatureLevel(known.featureLevel().value())
                     .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
                     .addAllWarnings(ClusterWarnings.of(all, known.disabled()))
-                    .addAllWarnings(known.warnings())
+                    .addAllWarnings(known.warnings()).addAllWarnings(known.power().with(picture.brokers()))
                     .build();
         }
     }
@@ -173,7 +174,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
             BrokerStatus.Builder shown = ReplicaStatusMapping.toProto(status).toBuilder()
                     .setApiAddress(facts.apiAddress())
                     .setPeerAddress(facts.peerAddress())
-                    .setVersion(facts.version())
+                    .setVersion(facts.version()).addAllPowerDrivers(calls.settings().powerDrivers())
                     .setGroup(facts.raftGroup())
                     .setHighestFeatureLevel(FeatureLevel.highest().value())
                     .setClockTime(Timestamps.fromMillis(System.currentTimeMillis()))
@@ -194,7 +195,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** Reads the site's settings from the state of the asked broker. */
-    private record Known(FeatureLevel featureLevel, List<String> disabled, List<String> warnings) {
+    private record Known(FeatureLevel featureLevel, List<String> disabled, List<String> warnings, PowerWarnings power) {
 
         static Known of(BrokerView view) {
             return new Known(
@@ -204,7 +205,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .map(broker -> broker.id().value())
                             .toList(),
                     Stream.concat(GatewayWarnings.of(view).stream(), SecurityWarnings.of(view).stream())
-                            .toList());
+                            .toList(), PowerWarnings.of(view));
         }
     }
 

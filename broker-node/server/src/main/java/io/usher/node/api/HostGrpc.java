@@ -1,5 +1,13 @@
 package io.usher.node.api;
 
+import io.usher.proto.v1.ResetHostResponse;
+import io.usher.proto.v1.ResetHostRequest;
+import io.usher.proto.v1.StopHostResponse;
+import io.usher.proto.v1.StopHostRequest;
+import io.usher.proto.v1.StartHostResponse;
+import io.usher.proto.v1.StartHostRequest;
+import io.usher.core.model.power.PowerAction;
+import io.usher.node.api.power.PowerCalls;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.Answer;
@@ -24,7 +32,7 @@ import io.usher.node.api.call.Update;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.api.mapping.HostCounts;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.HostPolicyMapping;
 import io.usher.node.api.mapping.Names;
@@ -132,6 +140,7 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
             if (request.getHost().getAgentlessAddress().isEmpty()) {
                 checks.violate("host.agentless_address", "must be host:port, found nothing");
             }
+            PowerCalls.checkDriver(checks, request.getHost(), calls);
             AddHost command = checks.result(() -> new AddHost(id.get(), pool.get(), settings.get()));
             return call.submit(command, request.getRequestId())
                     .thenApply(committed -> AddHostResponse.newBuilder()
@@ -187,6 +196,9 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
                     checks.check("host.name", () -> Names.host(request.getHost().getName()));
             Supplier<Update.Request<Host>> requested =
                     Update.Request.of(checks, request.getHost(), request.getUpdateMask());
+            if (checks.passed() && requested.get().mask().names("machine")) {
+                PowerCalls.checkDriver(checks, request.getHost(), calls);
+            }
             return checks.result(
                             () -> Update.run(call, new HostKind(id.get()), requested.get(), request.getRequestId()))
                     .thenApply(updated -> UpdateHostResponse.newBuilder()
@@ -213,6 +225,24 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
                                             .setUserCount(affected.value().users())
                                             .build());
                         }));
+    }
+
+    @Override
+    public void startHost(StartHostRequest request, StreamObserver<StartHostResponse> observer) {
+        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.START, request.getName(), request.getRequestId())
+                .thenApply(done -> StartHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
+    }
+
+    @Override
+    public void stopHost(StopHostRequest request, StreamObserver<StopHostResponse> observer) {
+        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.STOP, request.getName(), request.getRequestId())
+                .thenApply(done -> StopHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
+    }
+
+    @Override
+    public void resetHost(ResetHostRequest request, StreamObserver<ResetHostResponse> observer) {
+        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.RESET, request.getName(), request.getRequestId())
+                .thenApply(done -> ResetHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
     }
 
     @Override

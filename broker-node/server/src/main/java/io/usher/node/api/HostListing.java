@@ -1,5 +1,9 @@
 package io.usher.node.api;
 
+import io.usher.core.model.power.HostPower;
+import io.usher.proto.v1.Host.State;
+import io.usher.node.api.mapping.PowerMapping;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.Load;
@@ -9,7 +13,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.api.mapping.HostCounts;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.proto.v1.ListHostsRequest;
@@ -27,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Which hosts a request lists, and in which order. */
-record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<HostState> state) {
+record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<PowerState> power) {
 
     /** Larger than any sort value. All ranks from this to three times this have the same number of digits. */
     private static final int RANKS = 100_000_000;
@@ -42,11 +46,14 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Hos
     static HostListing of(ListHostsRequest request) {
         FieldChecks checks = new FieldChecks();
         Supplier<Optional<PoolId>> pool = checks.check("pool", () -> Names.optional(request.getPool(), Names::pool));
-        Supplier<Optional<HostState>> state = checks.check("state", () -> HostMapping.state(request.getState()));
+        Supplier<Optional<PowerState>> power = checks.check("power_state", () -> PowerMapping.state(request.getPowerState()));
+        if (request.getState() == State.UNRECOGNIZED) {
+            checks.violate("state", "must be a known state, found " + request.getStateValue());
+        }
         if (request.getOrder() == Order.UNRECOGNIZED) {
             checks.violate("order", "must be a known order, found " + request.getOrderValue());
         }
-        return checks.result(() -> new HostListing(request, pool.get(), state.get()));
+        return checks.result(() -> new HostListing(request, pool.get(), power.get()));
     }
 
     /** A request without the newer fields accepts page tokens from brokers that predate them. */
@@ -57,6 +64,7 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Hos
             filters.add(request.getIdContains());
             filters.add(request.getClosedOnly() + " " + request.getOrder() + " " + request.getLowestFirst());
         }
+        power.map(PowerState::name).ifPresent(filters::add);
         return Page.of(request.getPageSize(), request.getPageToken(), "ListHosts", filters.toArray(String[]::new));
     }
 
@@ -81,7 +89,8 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Hos
 
     private Predicate<Host> wanted() {
         String part = request.getIdContains().toLowerCase(Locale.ROOT);
-        return host -> state.map(host.status().state()::equals).orElse(true)
+        return host -> (request.getState() == State.STATE_UNSPECIFIED || request.getState() == HostMapping.state(host))
+ && (power.isEmpty() || power.equals(host.power().map(HostPower::state)))
                 && (!request.getClosedOnly() || isClosed(host))
                 && host.id().value().contains(part);
     }
@@ -97,7 +106,7 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Hos
         boolean isUp = host.status().state() == HostState.UP;
         Load load = host.status().load();
         return switch (request.getOrder()) {
-            case ORDER_TROUBLE -> isUp ? trouble(host) : 3;
+            case ORDER_TROUBLE -> trouble(host);
             case ORDER_SESSIONS -> view.seats(host.id()).taken();
             case ORDER_CPU -> isUp ? load.cpuPermille() : 0;
             case ORDER_MEMORY ->
@@ -109,6 +118,9 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Hos
     }
 
     private static int trouble(Host host) {
+        if (host.isLost() || host.powerState() == PowerState.FAILED) {
+            return 3;
+        }
         if (host.status().failures().failedLogons() > 0) {
             return 2;
         }

@@ -25,7 +25,7 @@ import io.usher.node.api.call.Update;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
-import io.usher.node.api.mapping.PoolCounts;
+import io.usher.node.api.counts.PoolCounts;
 import io.usher.node.api.mapping.PoolMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.replication.Freshness;

@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import io.usher.node.api.power.QueueOutlook;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.UserName;
@@ -41,7 +42,6 @@ record QueueListing(Optional<PoolId> pool, Optional<ResourceId> resource, Option
 
     Listing<io.usher.proto.v1.QueueEntry> query(BrokerView view, Page page) {
         Optional<QueueEntryId> after = page.after().map(QueueEntryId::parse);
-        SortedMap<QueueEntryId, Integer> positions = QueueMapping.positions(view);
         List<QueueEntry> oneMore = view.queueEntries().stream()
                 .filter(entry -> after.map(id -> entry.id().compareTo(id) > 0).orElse(true))
                 .filter(entry -> isWanted(view, entry))
@@ -52,7 +52,7 @@ record QueueListing(Optional<PoolId> pool, Optional<ResourceId> resource, Option
                 ? Optional.of(objects.get(objects.size() - 1).id().toString())
                 : Optional.empty();
         return new Listing<>(objects, last)
-                .map(entry -> QueueMapping.toProto(entry, positions.getOrDefault(entry.id(), 0)));
+                .map(new QueueOutlook(view)::describe);
     }
 
     private boolean isWanted(BrokerView view, QueueEntry entry) {

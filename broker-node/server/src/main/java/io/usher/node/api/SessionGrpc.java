@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer.Granted;
 import io.usher.core.command.Answer.Queued;
@@ -94,8 +95,7 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
         return call.read(
                         Freshness.LINEARIZABLE,
                         view -> view.queueEntry(queued.entry())
-                                .map(entry -> QueueMapping.toProto(
-                                        entry, QueueMapping.positions(view).getOrDefault(entry.id(), 0))))
+                                .map(entry -> new QueueOutlook(view).describe(entry)))
                 .thenApply(found -> AssignSessionResponse.newBuilder()
                         .setQueueEntry(found.value().orElseGet(() -> QueueMapping.ended(queued))));
     }

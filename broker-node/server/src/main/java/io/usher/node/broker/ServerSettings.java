@@ -1,5 +1,6 @@
 package io.usher.node.broker;
 
+import io.usher.node.power.DriverSettings;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.security.IdentityPattern;
@@ -110,6 +111,6 @@ public record ServerSettings(
         return new ApiSettings(
                 config.limits().defaultDeadline(),
                 config.limits().longestDeadline(),
-                ApiSettings.DEFAULTS.progressInterval());
+                ApiSettings.DEFAULTS.progressInterval(), config.drivers().stream().map(DriverSettings::name).toList());
     }
 }

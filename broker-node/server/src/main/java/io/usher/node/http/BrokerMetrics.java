@@ -101,6 +101,7 @@ public final class BrokerMetrics implements MultiCollector {
                 .join()
                 .value();
         addPools(gauges, counts.pools());
+        addPower(gauges, counts.pools());
         addClocks(gauges);
         return gauges.add(
                         "usher_disabled", "1 while this broker is disabled and serves no clients.", counts.isDisabled())
@@ -246,6 +247,12 @@ public final class BrokerMetrics implements MultiCollector {
                         pools,
                         BrokerMetrics::label,
                         PoolLevel::waiting);
+    }
+
+    private static void addPower(Gauges gauges, List<PoolLevel> pools) {
+        gauges.add("usher_pool_hosts_off", "Hosts of the pool whose machines are off, or are being stopped or reset.", pools, BrokerMetrics::label, pool -> pool.power().off())
+              .add("usher_pool_hosts_starting", "Hosts of the pool whose machines are starting.", pools, BrokerMetrics::label, pool -> pool.power().starting())
+              .add("usher_pool_hosts_failed", "Hosts of the pool whose machines failed to start, stop or reset.", pools, BrokerMetrics::label, pool -> pool.power().failed());
     }
 
     private static Labels label(PoolLevel level) {

@@ -1,5 +1,6 @@
 package io.usher.node.http;
 
+import io.usher.node.api.counts.PowerCounts;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.LogonControl;
@@ -13,7 +14,7 @@ import java.util.List;
  * The load of a pool.
  *
  * @param up hosts whose agents are connected
- * @param lost the other hosts
+ * @param lost hosts that are silent although they should be running
  * @param open hosts that are up and accept new sessions
  * @param sessions live sessions
  * @param pending live sessions whose user has not arrived yet
@@ -22,7 +23,7 @@ import java.util.List;
  * @param waiting users in the queue of the pool
  */
 record PoolLevel(
-        PoolId pool, int up, int lost, int open, int sessions, int pending, long seats, long free, int waiting) {
+        PoolId pool, int up, int lost, int open, int sessions, int pending, long seats, long free, int waiting, PowerCounts power) {
 
     /** Returns the load of each pool; reads every host, but no session. */
     static List<PoolLevel> of(BrokerView view) {
@@ -41,8 +42,8 @@ record PoolLevel(
             SeatCount count = view.seats(host.id());
             sessions += count.taken();
             pending += count.pending();
-            if (host.status().state() == HostState.LOST) {
-                lost++;
+            if (!host.isReady()) {
+                lost += host.isLost() ? 1 : 0;
                 continue;
             }
             up++;
@@ -62,6 +63,6 @@ record PoolLevel(
                 pending,
                 seats,
                 free,
-                view.queueOf(pool).size());
+                view.queueOf(pool).size(), PowerCounts.of(view.hostsOf(pool)));
     }
 }

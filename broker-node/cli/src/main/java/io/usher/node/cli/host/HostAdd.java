@@ -1,5 +1,8 @@
 package io.usher.node.cli.host;
 
+import picocli.CommandLine.Mixin;
+import io.usher.node.cli.option.Fields;
+import io.usher.node.cli.power.MachineOption;
 import com.google.common.net.InetAddresses;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
@@ -56,6 +59,9 @@ final class HostAdd extends ChangeCommand {
     @Option(names = "--id", paramLabel = "ID", description = "Id of the host. Default: the first part of its name.")
     private Optional<String> id = Optional.empty();
 
+    @Mixin
+    private MachineOption machine;
+
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
         if (!agentless) {
@@ -63,11 +69,13 @@ final class HostAdd extends ChangeCommand {
                     spec().commandLine(),
                     "a host with an agent registers itself; for a host without one, add --agentless");
         }
+        Host.Builder host = Host.newBuilder().setPool(pool).setAgentlessAddress(address.toString());
+        machine.fill(new Fields(), host);
         AddHostResponse response = broker.call(
                 HostServiceGrpc.getAddHostMethod(),
                 AddHostRequest.newBuilder()
                         .setHostId(id.orElseGet(this::name))
-                        .setHost(Host.newBuilder().setPool(pool).setAgentlessAddress(address.toString()))
+                        .setHost(host)
                         .build());
         printer.one(response, response.getHost(), HostTable.at(now()));
         printer.summary(ChangeVerb.ADD, "agentless host " + id.orElseGet(this::name) + " to pool " + Wording.id(pool));

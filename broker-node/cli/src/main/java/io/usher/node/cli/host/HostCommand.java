@@ -1,5 +1,8 @@
 package io.usher.node.cli.host;
 
+import io.usher.proto.v1.Power;
+import io.usher.node.cli.power.MachineOption;
+import io.usher.node.cli.power.HostPowerCommands;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
@@ -54,6 +57,9 @@ import picocli.CommandLine.Parameters;
             HostCommand.Enable.class,
             HostCommand.Disable.class,
             HostCommand.Reboot.class,
+            HostPowerCommands.Start.class,
+            HostPowerCommands.Stop.class,
+            HostPowerCommands.Reset.class,
             HostMove.class,
             HostCommand.Remove.class
         })
@@ -87,6 +93,10 @@ public final class HostCommand extends CommandGroup {
                 description = "Only hosts in this state: ${COMPLETION-CANDIDATES}.")
         private Optional<Host.State> state = Optional.empty();
 
+        @Option(names = "--power", paramLabel = "STATE", converter = WordConverter.PowerState.class, completionCandidates = WordConverter.PowerState.class,
+                description = "Only hosts whose machine is in this state: ${COMPLETION-CANDIDATES}.")
+        private Optional<Power.State> power = Optional.empty();
+
         @Mixin
         private PageReader pages;
 
@@ -97,11 +107,11 @@ public final class HostCommand extends CommandGroup {
                     HostServiceGrpc.getListHostsMethod(),
                     ListHostsRequest.newBuilder()
                             .setPool(pool.orElse(""))
-                            .setState(state.orElse(Host.State.STATE_UNSPECIFIED))
+                            .setState(state.orElse(Host.State.STATE_UNSPECIFIED)).setPowerState(power.orElse(Power.State.STATE_UNSPECIFIED))
                             .setConsistency(consistency())
                             .build());
             printer.list(response, response.getHostsList(), HostTable.at(now()));
-            if (response.getHostsCount() == 0 && state.isEmpty() && printer.isForPeople()) {
+            if (response.getHostsCount() == 0 && state.isEmpty() && power.isEmpty() && printer.isForPeople()) {
                 printNote("No hosts are registered"
                         + pool.map(name -> " in " + name).orElse("")
                         + ": agents register them when they start; see 'usher config sample agent'");
@@ -224,12 +234,15 @@ public final class HostCommand extends CommandGroup {
         @Mixin
         private TimeoutOptions timeouts;
 
+        @Mixin
+        private MachineOption machine;
+
         @Override
         Fields fill(Host.Builder host) {
             Optional<List<Label>> wanted =
                     noLabels ? Optional.of(List.of()) : Optional.of(labels).filter(list -> !list.isEmpty());
             Fields fields = routes.fill(new Fields(), host::addAllRoutes).set("labels", wanted, host::addAllLabels);
-            return timeouts.fill(fields, host::setLingerTimeout, host::setDisconnectedTimeout)
+            return timeouts.fill(machine.fill(fields, host), host::setLingerTimeout, host::setDisconnectedTimeout)
                     .set("description", description, host::setDescription)
                     .set("agentless_address", agentlessAddress, host::setAgentlessAddress)
                     .set("weight", weight.map(InheritableLimit::number), host::setWeight)
@@ -334,7 +347,7 @@ public final class HostCommand extends CommandGroup {
     /** Removes a host. */
     @Command(
             name = "remove",
-            description = "Remove a host from the site. Refused unless it is lost; its sessions end.",
+            description = "Remove a host from the site. Refused while it is up; its sessions end.",
             footer = "  usher host remove h1 --yes")
     static final class Remove extends DeleteCommand {
         @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")

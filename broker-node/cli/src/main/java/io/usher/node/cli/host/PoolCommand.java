@@ -1,5 +1,6 @@
 package io.usher.node.cli.host;
 
+import io.usher.node.cli.power.PowerOptions;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
@@ -158,9 +159,12 @@ public final class PoolCommand extends CommandGroup {
         @Mixin
         private CounterOptions counters;
 
+        @Mixin
+        private PowerOptions power;
+
         Fields fill(Pool.Builder pool) {
             Fields fields = dedication.fill(routes.fill(new Fields(), pool::addAllRoutes), pool);
-            fields = counters.fill(fields, pool);
+            fields = power.fill(counters.fill(fields, pool), pool);
             return timeouts.fill(autoscale.fill(fields, pool), pool::setLingerTimeout, pool::setDisconnectedTimeout)
                     .set("description", description, pool::setDescription)
                     .set("method", method, pool::setMethod)
@@ -248,6 +252,7 @@ public final class PoolCommand extends CommandGroup {
             footer = {
                 "  usher pool update office --method round-robin",
                 "  usher pool update office --dedicated user --binding-unused 30d",
+                "  usher pool update office --auto-power true --spare-seats 5",
                 "  usher pool update office --counter-weights sessions=50,memory=200",
                 "  usher pool update office --custom-counters licences=200,disk=50",
                 "  usher pool update office --reconnect-match inherit --max-sessions-per-host inherit",

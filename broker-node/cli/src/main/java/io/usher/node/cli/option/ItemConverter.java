@@ -1,5 +1,7 @@
 package io.usher.node.cli.option;
 
+import io.usher.node.cli.output.PowerText;
+import io.usher.proto.v1.ScheduledMinimum;
 import com.google.protobuf.Message;
 import io.usher.proto.v1.ClientZone;
 import io.usher.proto.v1.CustomCounter;
@@ -22,6 +24,7 @@ public final class ItemConverter {
             CustomCounter.getDescriptor().getFullName(), new CounterOptions.OneConverter(),
             FilterRule.getDescriptor().getFullName(), new RuleConverter(),
             Route.getDescriptor().getFullName(), new RouteConverter(),
+            ScheduledMinimum.getDescriptor().getFullName(), (ITypeConverter<ScheduledMinimum>) PowerText::parseMinimum,
             Schedule.Step.getDescriptor().getFullName(), new StepConverter());
 
     private ItemConverter() {}

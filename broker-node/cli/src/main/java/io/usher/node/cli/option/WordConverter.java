@@ -1,5 +1,6 @@
 package io.usher.node.cli.option;
 
+import io.usher.proto.v1.Power;
 import com.google.protobuf.ProtocolMessageEnum;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Action;
@@ -190,6 +191,12 @@ public abstract class WordConverter<E extends Enum<E> & ProtocolMessageEnum>
     public static final class HostState extends WordConverter<Host.State> {
         HostState() {
             super(Host.State.class);
+        }
+    }
+
+    public static final class PowerState extends WordConverter<Power.State> {
+        PowerState() {
+            super(Power.State.class);
         }
     }
 

@@ -20,7 +20,7 @@ final class QueueWait {
     private final BrokerClient broker;
     private final PrintWriter err;
     private final AssignSessionResponse.Builder end = AssignSessionResponse.newBuilder();
-    private int shownPosition;
+    private String shown = "";
 
     QueueWait(BrokerClient broker, PrintWriter err) {
         this.broker = broker;
@@ -60,10 +60,18 @@ final class QueueWait {
     }
 
     private void tell(QueueEntry entry) {
-        if (entry.getPosition() != shownPosition && entry.getPosition() > 0) {
-            shownPosition = entry.getPosition();
-            err.println("Waiting as " + Wording.id(entry.getName()) + ", position " + shownPosition);
+        String line = "Waiting as " + Wording.id(entry.getName()) + ", position " + entry.getPosition() + machine(entry);
+        if (!line.equals(shown) && entry.getPosition() > 0) {
+            shown = line;
+            err.println(line);
             err.flush();
         }
+    }
+
+    private static String machine(QueueEntry entry) {
+        if (!entry.getStartingHost().isEmpty()) {
+            return "; host " + Wording.id(entry.getStartingHost()) + " is starting";
+        }
+        return entry.getFailedHost().isEmpty() ? "" : "; the machine of host " + Wording.id(entry.getFailedHost()) + " has failed";
     }
 }

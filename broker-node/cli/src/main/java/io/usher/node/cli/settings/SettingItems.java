@@ -1,5 +1,6 @@
 package io.usher.node.cli.settings;
 
+import io.usher.proto.v1.ScheduledMinimum;
 import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -27,6 +28,9 @@ final class SettingItems {
     private static final String DEFAULT_WEIGHT = "100";
 
     private static final Pattern NEXT_STEP = Pattern.compile(",\\s*+(?=-?\\d[0-9dhms]*+=[a-zA-Z-]++\\s*+(?:[:,]|$))");
+
+    /** A comma after a number of hosts, as opposed to one between days. */
+    private static final Pattern NEXT_MINIMUM = Pattern.compile("(?<=\\d)\\s*+,");
 
     private final FieldDescriptor field;
     private final Consumer<String> doubts;
@@ -71,13 +75,16 @@ final class SettingItems {
         return NEXT_STEP.matcher(text).find();
     }
 
-    /** Rules and steps may contain commas, so they end only where the next one begins. */
+    /** Rules, steps and minimums may contain commas, so they end only where the next one begins. */
     private List<Object> split(String text) {
         if (isOf(field, FilterRule.getDescriptor())) {
             return List.copyOf(RuleText.parseAll(
                     text,
                     name -> doubts.accept("'" + name + "' may be one name or several; separate names with |, or put"
                             + " one that contains a comma in double quotes")));
+        }
+        if (isOf(field, ScheduledMinimum.getDescriptor())) {
+            return List.copyOf(Splitter.on(NEXT_MINIMUM).trimResults().splitToList(text));
         }
         Splitter splitter = isOf(field, Schedule.Step.getDescriptor()) ? Splitter.on(NEXT_STEP) : Splitter.on(',');
         return List.copyOf(splitter.trimResults().splitToList(text));

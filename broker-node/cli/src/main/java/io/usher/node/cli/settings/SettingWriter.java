@@ -1,5 +1,6 @@
 package io.usher.node.cli.settings;
 
+import io.usher.proto.v1.ScheduledMinimum;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
@@ -111,6 +112,9 @@ final class SettingWriter {
         }
         if (value instanceof CustomCounter counter) {
             return new Pair(counter.getName(), counter.getWeight());
+        }
+        if (value instanceof ScheduledMinimum minimum) {
+            return new Pair(minimum.getWindow(), minimum.getHosts());
         }
         return ordered(value);
     }

@@ -114,14 +114,23 @@ final class LaunchRoutes {
     private static JsonObject queued(Visitor visitor, QueueEntry entry, LaunchTerms terms) {
         JsonObject place = terms.addTo(JsonObject.of("name", entry.getName()));
         return JsonObject.of(
-                "place", visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place), "position", entry.getPosition());
+                "place", visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place), "position", entry.getPosition(), "machine", machine(entry));
     }
 
-    /** Answers when the position is not the one that the page shows, or when it is time to ask again. */
+    /** What the user waits for, without the name of a host; empty for a seat. */
+    private static String machine(QueueEntry entry) {
+        if (!entry.getStartingHost().isEmpty()) {
+            return "starting";
+        }
+        return entry.getFailedHost().isEmpty() ? "" : "failed";
+    }
+
+    /** Answers when the position or the machine is not as the page shows it, or when it is time to ask again. */
     private Future<JsonObject> waitForChange(Exchange exchange, Visitor visitor) {
         JsonObject place = visitor.open(Seal.Purpose.QUEUE_ENTRY, exchange.text("place"));
         LaunchTerms terms = LaunchTerms.read(place);
         int shown = exchange.number("position");
+        String machine = exchange.optionalText("machine").orElse("");
         WatchAssignmentRequest request = WatchAssignmentRequest.newBuilder()
                 .setName(place.getString("name"))
                 .build();
@@ -129,12 +138,12 @@ final class LaunchRoutes {
                         QueueServiceGrpc.getWatchAssignmentMethod(),
                         request,
                         POLL,
-                        news -> news.hasAssignment() || news.getQueueEntry().getPosition() != shown))
+                        news -> news.hasAssignment() || news.getQueueEntry().getPosition() != shown || !machine(news.getQueueEntry()).equals(machine)))
                 .map(news -> news.hasAssignment()
                         ? launched(visitor, news.getAssignment(), terms)
                         : queued(visitor, news.getQueueEntry(), terms))
                 .recover(cause -> CallFailures.isTransient(cause)
-                        ? Future.succeededFuture(JsonObject.of("place", exchange.text("place"), "position", shown))
+                        ? Future.succeededFuture(JsonObject.of("place", exchange.text("place"), "position", shown, "machine", machine))
                         : Future.failedFuture(cause));
     }
 

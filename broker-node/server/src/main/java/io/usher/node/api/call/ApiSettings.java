@@ -1,15 +1,17 @@
 package io.usher.node.api.call;
 
+import java.util.List;
 import java.time.Duration;
 
 /**
- * Time limits of calls.
+ * Time limits of calls, and what requests may name.
  *
  * @param defaultDeadline of a call whose client set none, 100 ms to the longest
  * @param longestDeadline of any call but a stream, at most 10 min; longer ones are shortened
  * @param progressInterval how often an idle watch reports its progress, 100 ms to 1 h
+ * @param powerDrivers names of the power drivers in the configuration of this broker
  */
-public record ApiSettings(Duration defaultDeadline, Duration longestDeadline, Duration progressInterval) {
+public record ApiSettings(Duration defaultDeadline, Duration longestDeadline, Duration progressInterval, List<String> powerDrivers) {
 
     /** The default deadline is just long enough for an election. */
     public static final ApiSettings DEFAULTS =
@@ -19,6 +21,16 @@ public record ApiSettings(Duration defaultDeadline, Duration longestDeadline, Du
         require("default deadline", defaultDeadline, Duration.ofMillis(100), longestDeadline);
         require("longest deadline", longestDeadline, Duration.ofMillis(100), Duration.ofMinutes(10));
         require("progress interval", progressInterval, Duration.ofMillis(100), Duration.ofHours(1));
+        powerDrivers = List.copyOf(powerDrivers);
+    }
+
+    /** For a broker without power drivers. */
+    public ApiSettings(Duration defaultDeadline, Duration longestDeadline, Duration progressInterval) {
+        this(defaultDeadline, longestDeadline, progressInterval, List.of());
+    }
+
+    public ApiSettings withPowerDrivers(List<String> names) {
+        return new ApiSettings(defaultDeadline, longestDeadline, progressInterval, names);
     }
 
     private static void require(String what, Duration value, Duration min, Duration max) {

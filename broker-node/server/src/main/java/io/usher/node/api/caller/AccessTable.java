@@ -181,7 +181,8 @@ public final class AccessTable {
         rows(HostServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "AddHost", "UpdateHost");
         rows(HostServiceGrpc.SERVICE_NAME, roles(Role.ADMIN, Role.AGENT), "DeleteHost");
         rows(HostServiceGrpc.SERVICE_NAME, READERS_FOR_ANYBODY, "ListAgentlessHosts");
-        rows(HostServiceGrpc.SERVICE_NAME, OPERATORS, "ControlHostLogons");
+        rows(HostServiceGrpc.SERVICE_NAME, OPERATORS, "ControlHostLogons", "StartHost", "StopHost");
+        rows(HostServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ResetHost");
         rows(AgentServiceGrpc.SERVICE_NAME, roles(Role.AGENT, Role.GATEWAY), "Connect");
         rows(BindingServiceGrpc.SERVICE_NAME, READERS, "GetBinding", "ListBindings");
         rows(BindingServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateBinding", "DeleteBinding");

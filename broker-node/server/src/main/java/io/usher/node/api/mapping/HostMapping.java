@@ -1,5 +1,7 @@
 package io.usher.node.api.mapping;
 
+import io.usher.core.model.power.Machine;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.core.command.ControlHostLogons;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
@@ -61,19 +63,20 @@ public final class HostMapping {
         });
         Supplier<List<Route>> routes = RouteMapping.routes(checks, "host.routes", host.getRoutesList());
         Supplier<List<Label>> labels = LabelMapping.ofHost(checks, host.getLabelsList());
-        Supplier<Optional<String>> address = checks.check(
-                "host.agentless_address",
-                () -> Names.optional(host.getAgentlessAddress(), text -> {
-                    Registration.requireEndpoint(text);
-                    return text;
-                }));
+        Supplier<Optional<String>> address = checks.check("host.agentless_address", () -> Names.optional(host.getAgentlessAddress(), HostMapping::endpoint));
+        Supplier<Optional<Machine>> machine = checks.check("host.machine", () -> Names.optional(host.getMachine(), Machine::new));
         return () -> new HostSettings(
                 new HostPolicy(weight.get(), seats.get(), pending.get(), timeouts.get()),
                 control.get(),
                 description.get(),
                 routes.get(),
                 labels.get(),
-                address.get());
+                address.get(), machine.get());
+    }
+
+    private static String endpoint(String text) {
+        Registration.requireEndpoint(text);
+        return text;
     }
 
     static LogonControl control(io.usher.proto.v1.LogonControl control) {
@@ -111,11 +114,9 @@ public final class HostMapping {
         return STATES.toProto(state);
     }
 
-    /** Reads a filter by state; empty for all. */
-    public static Optional<HostState> state(io.usher.proto.v1.Host.State state) {
-        return state == io.usher.proto.v1.Host.State.STATE_UNSPECIFIED
-                ? Optional.empty()
-                : Optional.of(STATES.toCore(state));
+    /** A host that is off is neither up nor lost, so programs that know nothing of power neither use nor remove it. */
+    public static io.usher.proto.v1.Host.State state(Host host) {
+        return host.isUp() || host.isLost() ? STATES.toProto(host.status().state()) : io.usher.proto.v1.Host.State.STATE_OFF;
     }
 
     /** Returns the host without the values that follow from its pool and its sessions. */
@@ -128,7 +129,7 @@ public final class HostMapping {
                 .setWeight(policy.weight().orElse(0))
                 .setMaxSessions(policy.maxSessions().orElse(0))
                 .setLogonControl(CONTROLS.toProto(host.settings().logonControl()))
-                .setState(STATES.toProto(host.status().state()))
+                .setState(state(host))
                 .setStateTime(Times.of(host.status().since()))
                 .setEndpoint(host.registration().endpoint())
                 .setIncarnation(host.incarnation().toString())
@@ -140,6 +141,8 @@ public final class HostMapping {
         host.registration().capabilities().sessionHelperProblem().ifPresent(builder::setSessionHelperProblem);
         host.registration().capabilities().agentVersion().ifPresent(builder::setAgentVersion);
         host.settings().agentlessAddress().ifPresent(builder::setAgentlessAddress);
+        host.settings().machine().map(Machine::value).ifPresent(builder::setMachine);
+        host.power().map(PowerMapping::toProto).ifPresent(builder::setPower);
         policy.pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(policy.timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
         LogonFailures failures = host.status().failures();

@@ -1,5 +1,7 @@
 package io.usher.node.api.mapping;
 
+import io.usher.core.model.power.PowerPolicy;
+import io.usher.node.api.counts.PoolCounts;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.CreatePool;
 import io.usher.core.model.LogPosition;
@@ -83,6 +85,7 @@ public final class PoolMapping {
         Supplier<List<Route>> routes = RouteMapping.routes(checks, "pool.routes", pool.getRoutesList());
         Supplier<AutoscalePolicy> autoscale = ScalingMapping.policy(checks, pool);
         Supplier<DedicationPolicy> dedication = BindingMapping.policy(checks, pool);
+        Supplier<PowerPolicy> power = PowerMapping.policy(checks, pool);
         return () -> new PoolSettings(
                 method.get(),
                 counters.get(),
@@ -92,7 +95,7 @@ public final class PoolMapping {
                 open.get(),
                 autoscale.get(),
                 dedication.get(),
-                routes.get());
+                routes.get(), Optional.of(power.get()));
     }
 
     private static Supplier<SessionPolicy> sessions(FieldChecks checks, io.usher.proto.v1.Pool pool) {
@@ -185,6 +188,7 @@ public final class PoolMapping {
         HostPolicyMapping.fill(settings.hosts().timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
         CounterMapping.fill(settings.counters(), builder);
         ScalingMapping.fill(settings.autoscale(), builder);
+        PowerMapping.fill(settings.powerPolicy(), builder);
         BindingMapping.fill(settings.dedication(), builder);
         return builder.build();
     }
@@ -196,7 +200,7 @@ public final class PoolMapping {
                 .setSessionCount(counted.sessions())
                 .setSeatCount(counted.seats().up())
                 .setOpenHostCount(counted.open())
-                .setLostHostCount(counted.lost())
+                .setLostHostCount(counted.lost()).setOffHostCount(counted.power().off()).setStartingHostCount(counted.power().starting()).setFailedHostCount(counted.power().failed())
                 .setOpenSeatCount(counted.seats().open())
                 .setFreeSeatCount(counted.seats().free())
                 .setWaitingCount(counted.waiting());

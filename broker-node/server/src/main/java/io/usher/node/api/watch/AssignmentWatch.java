@@ -1,5 +1,6 @@
 package io.usher.node.api.watch;
 
+import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.usher.core.command.Answer.Granted;
 import io.usher.core.command.Refusal;
@@ -27,10 +28,11 @@ final class AssignmentWatch {
     /**
      * The state of its queue entry at a moment: waiting, or ended, or neither if it was never taken or ended long ago.
      */
-    record Look(Optional<QueueEntry> waiting, int position, Optional<EndedWait> ended) {
+    record Look(Optional<QueueEntry> waiting, io.usher.proto.v1.QueueEntry described, Optional<EndedWait> ended) {
 
-        static Look at(BrokerView view, QueueEntryId id, Optional<Integer> position) {
-            return new Look(view.queueEntry(id), position.orElse(0), view.endedWait(id));
+        static Look at(BrokerView view, QueueEntryId id, QueueOutlook outlook) {
+            Optional<QueueEntry> waiting = view.queueEntry(id);
+            return new Look(waiting, waiting.map(outlook::describe).orElse(NONE), view.endedWait(id));
         }
 
         /** The user who waits or waited. */
@@ -41,10 +43,12 @@ final class AssignmentWatch {
         }
     }
 
+    private static final io.usher.proto.v1.QueueEntry NONE = io.usher.proto.v1.QueueEntry.getDefaultInstance();
+
     private final QueueEntryId id;
     private final AssignmentFormats forms;
     private final ServerCallStreamObserver<WatchAssignmentResponse> observer;
-    private int sentPosition;
+    private io.usher.proto.v1.QueueEntry sent = NONE;
     private boolean over;
 
     AssignmentWatch(
@@ -58,14 +62,14 @@ final class AssignmentWatch {
         return id;
     }
 
-    /** Sends a new position, or any position as a sign of life; a slow client gets it later. */
+    /** Sends the entry if it has changed, or in any case as a sign of life; a slow client gets it later. */
     synchronized void tellPosition(ResponseHeader header, Look look, boolean evenIfKnown) {
-        boolean isNews = evenIfKnown || look.position() != sentPosition;
+        boolean isNews = evenIfKnown || !look.described().equals(sent);
         if (!over && isNews && observer.isReady()) {
-            sentPosition = look.position();
+            sent = look.described();
             observer.onNext(WatchAssignmentResponse.newBuilder()
                     .setHeader(header)
-                    .setQueueEntry(QueueMapping.toProto(look.waiting().orElseThrow(), look.position()))
+                    .setQueueEntry(sent)
                     .build());
         }
     }

@@ -1,5 +1,6 @@
 package io.usher.node.api.watch;
 
+import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.KeepWaiting;
@@ -150,10 +151,10 @@ public final class AssignmentWatches {
 
     /** Runs under the read lock. */
     private static Map<AssignmentWatch, Look> look(BrokerView view, List<AssignmentWatch> watches) {
-        SortedMap<QueueEntryId, Integer> positions = QueueMapping.positions(view);
+        QueueOutlook outlook = new QueueOutlook(view);
         Map<AssignmentWatch, Look> looks = new ConcurrentHashMap<>();
         watches.forEach(watch ->
-                looks.put(watch, Look.at(view, watch.id(), Optional.ofNullable(positions.get(watch.id())))));
+                looks.put(watch, Look.at(view, watch.id(), outlook)));
         return looks;
     }
 

@@ -19,6 +19,9 @@ const VERBS = {
 const LOGON_CONTROLS = { ENABLED: "enabled", DRAIN: "drained", DRAIN_UNTIL_RESTART: "drained", DISABLED: "disabled" };
 
 /** @type {Record<string, string>} */
+const POWER_STATES = { STARTING: "started", STOPPING: "stopped", RESETTING: "reset" };
+
+/** @type {Record<string, string>} */
 const ACTIONS = {
   MESSAGE: "sent a message to users on", LOG_OFF: "requested a log-off on", DISCONNECT: "requested a disconnect on",
   RESET: "requested a session reset on", REBOOT: "requested a restart of"
@@ -28,6 +31,8 @@ const ACTIONS = {
 const SENTENCES = {
   ChangeSettings: () => "applied several settings at once",
   ControlHostLogons: logonControl,
+  ControlHostPower: (entry) =>
+    `${POWER_STATES[value(entry, "power")] ?? "asked for a change of power on"} ${things(entry, "hosts/")}`,
   ControlPoolLogons: logonControl,
   CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${value(entry, "owner")}`,
   CreateJoinToken: (entry) => `created ${token(entry)}`,

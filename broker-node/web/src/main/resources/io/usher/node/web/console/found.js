@@ -5,10 +5,12 @@ import { logOffHost, message, restart } from "./assist.js";
 import { explained } from "./decision.js";
 import { offer } from "./dialog.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
+import { removeHost } from "./drain.js";
 import { hostFacts } from "./host-facts.js";
 import { hostButtons, hostTable } from "./hosts.js";
 import { failedLaunchesCard, sessionHelperNote } from "./launches.js";
 import { pager } from "./paging.js";
+import { machineButtons, powerFailure, readFailedHosts } from "./power.js";
 import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
 import { find } from "./search.js";
@@ -30,13 +32,15 @@ export async function read(choice, site, before) {
   const found = await find(choice.find, choice.decision, choice.page);
   const about = found.host ? { host: found.host.name }
     : found.isUser ? { user: found.sought } : found.sessions[0] && { session: found.sessions[0].name };
-  const [asked, prospects, attempts, similar] = await Promise.all([
+  const [asked, prospects, attempts, similar, failedHosts] = await Promise.all([
     about && ask("ActionService/ListActions", { ...about, pageSize: 1000 }),
     found.isUser && readProspects(found, choice.trial, before?.prospects),
     found.isUser && readSignIns(found.sought),
-    found.isUser && found.sessions.length === 0 && readSimilar(found.sought)
+    found.isUser && found.sessions.length === 0 && readSimilar(found.sought),
+    found.isUser ? readFailedHosts(found) : []
   ]);
-  return { ...found, prospects, attempts, similar, actions: asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [] };
+  const actions = asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [];
+  return { ...found, prospects, attempts, similar, failedHosts, actions };
 }
 
 export function show(found, { pools }, choice) {
@@ -44,6 +48,7 @@ export function show(found, { pools }, choice) {
   return [
     host ? hostHeading(host, pools) : heading(bdi(found.sought)),
     !host && element("p", null, signInProblem(found.attempts), summary(found)),
+    found.failedHosts.map(powerFailure),
     found.similar && similarCard(found.similar),
     (sessions.length > 0 || choice.page) && card("Sessions",
       host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
@@ -64,8 +69,8 @@ function hostHeading(host, pools) {
     heading(`Host ${id(host.name)}`, hostButtons(host, pools), isUp && [
       host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
       offer("Restart", restart(host))
-    ]),
-    element("div", { class: "card" }, hostTable(host), hostFacts(host), sessionHelperNote(host))
+    ], machineButtons(host), host.state === "STATE_OFF" && offer("Remove", removeHost(host))),
+    element("div", { class: "card" }, hostTable(host), hostFacts(host), powerFailure(host), sessionHelperNote(host))
   ];
 }
 
@@ -77,6 +82,9 @@ function summary({ isUser, sessions, waiting, decisions: [latest], decision, att
   }
   if (!isUser) {
     return !decision && "Not found. It does not exist or is no longer stored.";
+  }
+  if (waiting[0]?.startingHost) {
+    return state("notice", `Waiting for ${id(waiting[0].startingHost)} to start.`);
   }
   if (waiting.length > 0) {
     return state("warning", `Waiting in the queue at position ${waiting[0].position}.`);

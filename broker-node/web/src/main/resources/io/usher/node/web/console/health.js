@@ -86,20 +86,31 @@ function ofPool(pool) {
   }];
 }
 
+// Whether hosts that are off or starting can add seats. Users who wait although none starts show that they cannot.
+export function hasReserve(pool) {
+  return pool.startingHostCount > 0 || (pool.offHostCount > 0 && pool.waitingCount === 0);
+}
+
 // Remarks on a pool, the worst first: {level, text}.
 export function remarks(pool) {
   if (pool.hostCount === 0) {
     return [{ level: "notice", text: "no hosts yet" }];
   }
   const waiting = pool.waitingCount > 0 ? ` and ${count(pool.waitingCount)} waiting` : "";
-  const closed = pool.hostCount - pool.openHostCount - pool.lostHostCount;
+  const resting = pool.offHostCount + pool.startingHostCount;
+  const closed = pool.hostCount - pool.openHostCount - pool.lostHostCount - pool.failedHostCount - resting;
+  const isShort = !hasReserve(pool);
   return [
-    pool.openHostCount === 0 && { level: "bad", text: `no open hosts${waiting}` },
-    pool.openHostCount > 0 && pool.freeSeatCount === 0
+    isShort && pool.openHostCount === 0 && { level: "bad", text: `no open hosts${waiting}` },
+    isShort && pool.openHostCount > 0 && pool.freeSeatCount === 0
       && { level: waiting ? "bad" : "warning", text: `full${waiting}` },
+    pool.failedHostCount > 0
+      && { level: "warning", text: `${many(pool.failedHostCount, "host")} failed to start or stop` },
     pool.lostHostCount > 0 && { level: "warning", text: `${many(pool.lostHostCount, "host")} lost` },
-    pool.openHostCount < pool.minOpenHosts
+    pool.openHostCount + pool.startingHostCount < pool.minOpenHosts
       && { level: "warning", text: `fewer than ${many(pool.minOpenHosts, "open host")}` },
+    pool.startingHostCount > 0 && { level: "notice", text: `${many(pool.startingHostCount, "host")} starting` },
+    pool.offHostCount > 0 && { level: "notice", text: `${many(pool.offHostCount, "host")} off` },
     closed > 0 && { level: "notice", text: `${many(closed, "host")} draining or disabled` }
   ].filter(Boolean);
 }

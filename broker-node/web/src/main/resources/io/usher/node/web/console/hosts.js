@@ -8,6 +8,7 @@ import { drain, open, removeHost } from "./drain.js";
 import { addMachine } from "./join.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
+import { isNotOn, powerButtons, powerState } from "./power.js";
 import { readUsage, usageCard } from "./usage.js";
 import { count, id, many, percent, span, word } from "./words.js";
 
@@ -16,7 +17,10 @@ const ORDERS = new Map([
 ]);
 
 // What the choice "only" adds to the request.
-const ONLY = new Map([["lost", { state: "STATE_LOST" }], ["closed", { closedOnly: true }]]);
+const ONLY = new Map([
+  ["lost", { state: "STATE_LOST" }], ["closed", { closedOnly: true }], ["off", { powerState: "STATE_OFF" }],
+  ["failed", { powerState: "STATE_FAILED" }]
+]);
 
 const COLUMNS = [
   { head: "Host", order: "name", cell: (host) => element("a", { href: link({ find: host.name }) }, id(host.name)) },
@@ -65,7 +69,8 @@ export function hostTable(host) {
 
 export function hostButtons(host, pools) {
   return [
-    !isUp(host) && offer("Remove", removeHost(host)),
+    powerButtons(host),
+    host.state === "STATE_LOST" && offer("Remove", removeHost(host)),
     host.logonControl === "LOGON_CONTROL_ENABLED"
       ? offer("Drain", drain(host.name, pools.find(({ name }) => name === host.pool)))
       : offer("Enable", open(host.name))
@@ -95,12 +100,17 @@ function filters(choice, pools) {
   return element("div", { class: "filters" },
     textFilter("Name contains", choice, 63),
     selectFilter("Pool", "pool", [["", "All"], ...pools.map(({ name }) => [id(name), id(name)])], choice),
-    selectFilter("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"]], choice),
+    selectFilter("State", "only", [["", "All"], ["lost", "Lost"], ["closed", "Draining or disabled"],
+      ["off", "Off"], ["failed", "Failed to start or stop"]], choice),
     // In a narrow place the table has no heads to click on.
     selectFilter("Sort by", "order", [...ORDERS], choice, "narrow"));
 }
 
 function condition(host) {
+  if (isNotOn(host)) {
+    const isClosed = host.logonControl !== "LOGON_CONTROL_ENABLED";
+    return [powerState(host), isClosed && state("notice", word("LogonControl", host.logonControl))].filter(Boolean);
+  }
   if (!isUp(host)) {
     return state("bad", `lost for ${span((now() - host.stateTime) / 1000)}`);
   }

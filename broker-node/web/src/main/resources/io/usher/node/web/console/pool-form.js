@@ -149,7 +149,7 @@ function settingsOf(values, pool) {
 }
 
 /** @param {string} text */
-function secondsOf(text) {
+export function secondsOf(text) {
   if (text === "" || text === "never") {
     return text === "" ? null : 0;
   }

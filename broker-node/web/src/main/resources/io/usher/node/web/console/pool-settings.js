@@ -5,9 +5,10 @@ import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
 import { newPool } from "./drain.js";
 import { editPool, timeoutText } from "./pool-form.js";
+import { editPower, powerSummary } from "./power-form.js";
 import { count, id, word } from "./words.js";
 
-/** @typedef {import("./pool-form.js").Pool} Pool */
+/** @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool} Pool */
 /** @typedef {import("./pool-form.js").Defaults} Defaults */
 
 // Applies where neither the pool nor the site has a value.
@@ -29,7 +30,7 @@ export async function read() {
  */
 export function show(defaults, { pools, hasMorePools }) {
   const buttons = offers("PoolService/UpdatePool",
-    (/** @type {Pool} */ pool) => offer("Edit", editPool(pool, defaults)));
+    (/** @type {Pool} */ pool) => [offer("Edit", editPool(pool, defaults)), offer("Power", editPower(pool))]);
   const wrapped = columns(defaults).map((column) => ({ ...column, kind: "wrapped" }));
   return [
     heading("Pools", offer("New pool", newPool())),
@@ -57,7 +58,10 @@ function columns(defaults) {
         description && element("small", null, bdi(description))
       ]
     },
-    { head: "Load balancing", cell: ({ method }) => word("BalancingMethod", method) },
+    {
+      head: "Load balancing",
+      cell: ({ method, autoPower }) => autoPower ? "depth-first (for power)" : word("BalancingMethod", method)
+    },
     { head: "Seats per host", cell: (pool) => seats(pool, defaults) },
     {
       head: "Sessions per user",
@@ -65,7 +69,8 @@ function columns(defaults) {
     },
     { head: "Disconnected timeout", cell: timeout("disconnectedTimeout") },
     { head: "Linger timeout", cell: timeout("lingerTimeout") },
-    { head: "Min. open hosts", cell: ({ minOpenHosts }) => count(minOpenHosts) }
+    { head: "Min. open hosts", cell: ({ minOpenHosts }) => count(minOpenHosts) },
+    { head: "Power", cell: powerSummary }
   ];
 }
 

@@ -3,7 +3,7 @@ import { link } from "./address.js";
 import { offer, offers } from "./dialog.js";
 import { actions, bar, burden, card, element, remark, state, table } from "./dom.js";
 import { drain, newPool, open } from "./drain.js";
-import { rank, remarks } from "./health.js";
+import { hasReserve, rank, remarks } from "./health.js";
 import { count, id, percent } from "./words.js";
 
 // Rows that are shown at first.
@@ -51,7 +51,7 @@ export function poolCard({ pools, hasMorePools }, redraw) {
 // Whether a lost host is closed does not show in the figures of its pool.
 export function logonButtons(pool) {
   return [
-    pool.openHostCount + pool.lostHostCount > 0 && offer("Drain", drain(pool.name, pool)),
+    pool.openHostCount + pool.lostHostCount + pool.offHostCount > 0 && offer("Drain", drain(pool.name, pool)),
     pool.openHostCount < pool.hostCount && offer("Enable", open(pool.name))
   ];
 }
@@ -65,9 +65,12 @@ function need(pool) {
   return worst ? rank(worst.level) : Number.MAX_SAFE_INTEGER;
 }
 
-// The used share of the seats on open hosts; 1 if no host is open.
+// The used share of the seats on open hosts; 1 if no host is open or can be started.
 function share(pool) {
-  return pool.openSeatCount === 0 ? Math.sign(pool.hostCount) : 1 - pool.freeSeatCount / pool.openSeatCount;
+  if (pool.openSeatCount === 0) {
+    return hasReserve(pool) ? 0 : Math.sign(pool.hostCount);
+  }
+  return 1 - pool.freeSeatCount / pool.openSeatCount;
 }
 
 function inUse(pool) {
@@ -75,7 +78,7 @@ function inUse(pool) {
 }
 
 function fullness(pool) {
-  return pool.hostCount > 0 && pool.freeSeatCount === 0 ? "bad" : "";
+  return pool.hostCount > 0 && pool.freeSeatCount === 0 && !hasReserve(pool) ? "bad" : "";
 }
 
 export function remarked(pool) {

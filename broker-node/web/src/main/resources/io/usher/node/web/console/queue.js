@@ -10,6 +10,7 @@ const COLUMNS = [
   { head: "User", cell: (entry) => element("a", { href: link({ find: entry.user }) }, bdi(entry.user)) },
   { head: "Resource", cell: (entry) => id(entry.resource) },
   { head: "Position", kind: "number", cell: (entry) => count(entry.position) },
+  { head: "Waiting for", cell: awaited },
   { head: "Wait time", kind: "number", cell: (entry) => span(waits(entry)) },
   { head: "Time left", kind: "number wide", cell: (entry) => span((entry.deadline - now()) / 1000) }
 ];
@@ -18,6 +19,12 @@ const COLUMNS = [
 export function queueCard(entries, pager) {
   const buttons = offers("QueueService/CancelQueueEntry", (entry) => offer("Remove", cancelWait(entry)));
   return card("Queue", pager, table("Waiting users", [...COLUMNS, buttons], entries, (entry) => entry.name));
+}
+
+function awaited({ startingHost, failedHost }) {
+  const host = startingHost || failedHost;
+  return host ? [element("a", { href: link({ find: host }) }, id(host)), startingHost ? " to start" : " (failed)"]
+    : "a seat";
 }
 
 function waits(entry) {

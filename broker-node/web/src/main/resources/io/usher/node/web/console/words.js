@@ -12,7 +12,27 @@ export const WORDS = {
   "Host.State": {
     "STATE_UNSPECIFIED": "unknown",
     "STATE_UP": "up",
-    "STATE_LOST": "lost"
+    "STATE_LOST": "lost",
+    "STATE_OFF": "off"
+  },
+  "Power.State": {
+    "STATE_UNSPECIFIED": "unknown",
+    "STATE_ON": "on",
+    "STATE_OFF": "off",
+    "STATE_STARTING": "starting",
+    "STATE_STOPPING": "stopping",
+    "STATE_RESETTING": "resetting",
+    "STATE_FAILED": "failed"
+  },
+  "Power.Cause": {
+    "CAUSE_UNSPECIFIED": "",
+    "CAUSE_EXTERNAL": "",
+    "CAUSE_ADMINISTRATOR": "by an administrator",
+    "CAUSE_DEMAND": "for a user",
+    "CAUSE_SPARE_SEATS": "for spare seats",
+    "CAUSE_MINIMUM": "for the pool's minimum",
+    "CAUSE_IDLE": "not needed",
+    "CAUSE_LOG_OFF": "reset after log-off"
   },
   "LogonControl": {
     "LOGON_CONTROL_UNSPECIFIED": "unknown",

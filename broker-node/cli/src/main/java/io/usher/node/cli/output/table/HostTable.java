@@ -1,5 +1,8 @@
 package io.usher.node.cli.output.table;
 
+import io.usher.proto.v1.Power;
+import com.google.protobuf.Timestamp;
+import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.LabelText;
@@ -26,11 +29,11 @@ public final class HostTable {
                         Column.of("NAME", host -> Wording.id(host.getName())),
                         Column.of("POOL", host -> Wording.id(host.getPool())),
                         Column.toned("STATE", HostTable::state),
-                        Column.of("SINCE", host -> Wording.age(host.getStateTime(), now)),
+                        Column.of("SINCE", host -> Wording.age(since(host), now)),
                         Column.toned("LOGON", HostTable::logon),
                         Column.of("SESSIONS", HostTable::sessions),
-                        Column.of("CPU", host -> cpu(host.getLoad())),
-                        Column.of("MEMORY", host -> memory(host.getLoad())),
+                        Column.of("CPU", host -> cpu(load(host))),
+                        Column.of("MEMORY", host -> memory(load(host))),
                         Column.wide("PROCESSORS", host -> processors(host.getLoad())),
                         Column.wide("MEMORY-TOTAL", HostTable::memoryTotal),
                         Column.wide("CUSTOM", host -> custom(host.getLoad())),
@@ -52,11 +55,28 @@ public final class HostTable {
                                 "DISCONNECTED",
                                 host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
                         Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
+                        Column.wide("MACHINE", Host::getMachine),
+                        Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
+                        Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
                         Column.wide("ETAG", Host::getEtag),
                         Column.wide("DESCRIPTION", Host::getDescription)));
     }
 
+    private static Timestamp since(Host host) {
+        return PowerText.isNotOn(host) ? host.getPower().getStateTime() : host.getStateTime();
+    }
+
+    /** The last report of a machine that is off says nothing about it. */
+    private static Load load(Host host) {
+        return host.getState() == Host.State.STATE_OFF ? Load.getDefaultInstance() : host.getLoad();
+    }
+
+    /** The state of its machine, or else of its agent if the machine is on. */
     public static Cell state(Host host) {
+        if (PowerText.isNotOn(host)) {
+            Power.State power = host.getPower().getState();
+            return new Cell(Wording.state(power), power == Power.State.STATE_FAILED ? Cell.Tone.BAD : Cell.Tone.NORMAL);
+        }
         Cell.Tone tone = switch (host.getState()) {
             case STATE_UP -> Cell.Tone.GOOD;
             case STATE_LOST -> Cell.Tone.BAD;

@@ -1,5 +1,6 @@
 package io.usher.node.cli.output.table;
 
+import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.RouteText;
 import io.usher.node.cli.output.TableLayout;
@@ -48,6 +49,11 @@ public final class PoolTable {
                             pool -> Wording.limit(pool.hasPendingLogonLimit(), pool.getPendingLogonLimit())),
                     Column.wide("TICKET", pool -> Wording.span(pool.getTicketLifetime())),
                     Column.wide("AUTOSCALE", PoolTable::autoscale),
+                    Column.wide("AUTO-POWER", PoolTable::autoPower),
+                    Column.wide("POWER-SCHEDULE", PoolTable::powerSchedule),
+                    Column.wide("START-TIMEOUT", pool -> pool.hasStartTimeout() ? Wording.span(pool.getStartTimeout()) : ""),
+                    Column.wide("RESET-AFTER-LOG-OFF", pool -> pool.getResetAfterLogOff() ? "yes" : "no"),
+                    Column.wide("STOP-AGENTLESS", pool -> pool.getStopAgentless() ? "yes" : "no"),
                     Column.wide("ROUTES", pool -> RouteText.of(pool.getRoutesList())),
                     Column.wide("LINGER", pool -> Wording.timeout(pool.hasLingerTimeout(), pool.getLingerTimeout())),
                     Column.wide(
@@ -102,6 +108,21 @@ public final class PoolTable {
                 : pool.getAutoscaleMinHosts() + "-" + pool.getAutoscaleMaxHosts() + " hosts, up at "
                         + pool.getScaleUpPercent() + "%, down at " + pool.getScaleDownPercent() + "%, after "
                         + Wording.span(pool.getScaleHoldTime());
+    }
+
+    private static String autoPower(Pool pool) {
+        return pool.getAutoPower()
+                ? "min. hosts " + pool.getMinRunningHosts() + ", spare seats " + pool.getSpareSeats() + ", stop after " + Wording.span(pool.getStopDelay())
+                : "off";
+    }
+
+    private static String powerSchedule(Pool pool) {
+        return Stream.of(
+                        pool.getScheduledMinimumsList().stream().map(PowerText::of).collect(Collectors.joining(", ")),
+                        pool.getHolidaysCount() == 0 ? "" : "not on " + String.join(", ", pool.getHolidaysList()),
+                        pool.getTimeZone())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     private static String counters(Pool pool) {

@@ -22,6 +22,8 @@ public final class QueueTable {
                         Column.of("RESOURCE", entry -> Wording.id(entry.getResource())),
                         Column.of("WAITS", entry -> Wording.age(entry.getEnterTime(), now)),
                         Column.of("GIVES-UP", entry -> Wording.until(entry.getDeadline(), now)),
+                        Column.wide("STARTING-HOST", entry -> Wording.id(entry.getStartingHost())),
+                        Column.wide("FAILED-HOST", entry -> Wording.id(entry.getFailedHost())),
                         Column.wide("TURN", entry -> Integer.toString(entry.getTurn() + 1)),
                         Column.wide("CLIENT", QueueEntry::getClientName),
                         Column.wide("ADDRESS", QueueEntry::getClientAddress)));

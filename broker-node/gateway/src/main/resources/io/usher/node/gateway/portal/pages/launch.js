@@ -26,17 +26,26 @@ async function insist(name, request) {
   }
 }
 
+function showWait({ position, machine }, kind) {
+  if (machine === "starting") {
+    showProgress(text(kind === "application" ? "startingComputer" : "startingDesktop"), text("startingAdvice"));
+  } else {
+    showProgress(text("position", { position }), text(machine === "failed" ? "startFailed" : "waiting"));
+  }
+}
+
 // Resolves with the launch and its session, after waiting in the queue if need be.
 export async function obtainSeat(opening) {
   let answer = await insist("launch", opening.request());
   opening.describe(answer);
+  const { kind } = answer;
   const leave = () => answer.place && fetch("api/leave-queue", {
     method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(answer), keepalive: true
   });
   addEventListener("pagehide", leave);
   try {
     while (answer.place) {
-      showProgress(text("position", { position: answer.position }), text("waiting"));
+      showWait(answer, kind);
       answer = await insist("wait", answer);
     }
     opening.assigned(answer);

@@ -1,4 +1,4 @@
-package io.usher.node.api.mapping;
+package io.usher.node.api.counts;
 
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostState;
@@ -17,7 +17,7 @@ import io.usher.core.state.SeatUse;
  * @param seats seats of the hosts that are up and of the open ones
  * @param waiting places in its queue
  */
-public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions, Seats seats, int waiting) {
+public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions, Seats seats, int waiting, PowerCounts power) {
 
     /**
      * Seats of a pool.
@@ -40,8 +40,8 @@ public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions,
         for (Host host : view.hostsOf(pool.id())) {
             hosts++;
             sessions += view.seats(host.id()).taken();
-            if (host.status().state() == HostState.LOST) {
-                lost++;
+            if (!host.isReady()) {
+                lost += host.isLost() ? 1 : 0;
                 continue;
             }
             SeatUse use = SeatUse.of(view, host);
@@ -53,6 +53,6 @@ public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions,
             }
         }
         int waiting = view.queueOf(pool.id()).size();
-        return new PoolCounts(pool, hosts, open, lost, sessions, new Seats(seats, openSeats, free), waiting);
+        return new PoolCounts(pool, hosts, open, lost, sessions, new Seats(seats, openSeats, free), waiting, PowerCounts.of(view.hostsOf(pool.id())));
     }
 }

@@ -1,4 +1,4 @@
-package io.usher.node.api.mapping;
+package io.usher.node.api.counts;
 
 import io.usher.core.model.host.Host;
 import io.usher.core.state.BrokerView;
