@@ -110,6 +110,29 @@ tests:
                 lost. Check that the machine is up, can reach the brokers, and runs its agent. If a host will not come
                 back, remove it with 'usher host remove'.
 
+  - name: hosts that are off raise nothing unless users wait in vain, and a failed one does
+    interval: 30s
+    input_series:
+      - {series: 'usher_broker{instance="b1", site="demo", broker="b1"}', values: '1x60'}
+      - {series: 'usher_is_primary{instance="b1"}', values: '1x60'}
+      - {series: 'usher_has_primary{instance="b1"}', values: '1x60'}
+      - {series: 'usher_pool_seats{instance="b1", pool="packed"}', values: '10x60'}
+      - {series: 'usher_pool_seats_free{instance="b1", pool="packed"}', values: '0x60'}
+      - {series: 'usher_pool_hosts_off{instance="b1", pool="packed"}', values: '3x60'}
+      - {series: 'usher_pool_waiting{instance="b1", pool="packed"}', values: '0x60'}
+      - {series: 'usher_pool_hosts_failed{instance="b1", pool="packed"}', values: '0x60'}
+      - {series: 'usher_pool_seats{instance="b1", pool="stuck"}', values: '10x60'}
+      - {series: 'usher_pool_seats_free{instance="b1", pool="stuck"}', values: '0x60'}
+      - {series: 'usher_pool_hosts_off{instance="b1", pool="stuck"}', values: '3x60'}
+      - {series: 'usher_pool_waiting{instance="b1", pool="stuck"}', values: '2x60'}
+      - {series: 'usher_pool_hosts_failed{instance="b1", pool="stuck"}', values: '0x50 1x4 0x4'}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 29m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="UsherHostsFailed", alertstate="firing", site="demo", pool="stuck", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="UsherPoolNearlyFull", alertstate="firing", site="demo", pool="stuck", severity="warning"}', value: 1}
+
   - name: a clock that is wrong and a disabled broker are told, and clocks that agree are not
     interval: 30s
     input_series:

@@ -51,6 +51,20 @@ groups:
             Check that the machine is up, can reach the brokers, and runs its agent. If a host will not come back,
             remove it with 'usher host remove'.
 
+      - alert: UsherHostsFailed
+        expr: |
+          max by (site, pool) (
+            max_over_time(usher_pool_hosts_failed[10m])
+            * on (job, instance) group_left (site) (usher_broker and on (job, instance) usher_is_primary == 1)
+          ) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Machines of pool {{ $labels.pool }} of site {{ $labels.site }} have failed: {{ $value }}"
+          description: >-
+            'usher host list --power failed' shows the hosts, and 'usher host get' the reason. The brokers try again
+            after a pause; 'usher host start' does so at once.
+
       - alert: UsherPoolNearlyFull
         expr: |
           max by (site, pool) (
@@ -61,6 +75,10 @@ groups:
               usher_pool_seats and usher_pool_hosts_up + usher_pool_hosts_lost > 0
             )
             * on (job, instance) group_left (site) (usher_broker and on (job, instance) usher_is_primary == 1)
+            # Hosts that are off can add seats, unless users wait all the same.
+            unless on (job, instance, pool) (
+              usher_pool_hosts_starting > 0 or usher_pool_hosts_off > 0 and usher_pool_waiting == 0
+            )
           ) < 0.1
         for: 10m
         labels:

@@ -122,8 +122,8 @@ const FORMS = [
     sessionSharing: true
   }],
   [editPool(timedLab, inherited), { maxSessionsPerHost: "", disconnectedTimeout: "", lingerTimeout: "90m" }],
-  [setMachine({ name: "hosts/l1", etag: "", machine: "" }), { machine: "kvm:it's l1" }],
-  [setMachine({ name: "hosts/l1", etag: "", machine: "kvm:it's l1" }), { machine: "" }],
+  [setMachine({ name: "hosts/l1", etag: "", machine: "" }), { machine: "wol:52:54:00:12:34:56" }],
+  [setMachine({ name: "hosts/l1", etag: "", machine: "wol:52:54:00:12:34:56" }), { machine: "" }],
   [setMachine({ name: "hosts/d1", etag: "", machine: "" }), { machine: "kvm:d1" }],
   [startHost({ name: "hosts/d1" })],
   [stopHost({ name: "hosts/d1" })],

@@ -134,7 +134,10 @@ class CommandCompletenessTest {
     @BeforeEach
     void aSiteBehindTheRealApi() throws IOException {
         broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
-        Calls calls = new Calls(new Recorder(), new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm")));
+        Calls calls = new Calls(
+                new Recorder(),
+                new Headers(new BrokerId("b1"), () -> 1),
+                ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm")));
         WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);
         Tickets tickets = new Tickets(BrokerKey.ephemeral(), Runnable::run);
         FakeControl control = new FakeControl(broker);
@@ -227,6 +230,7 @@ class CommandCompletenessTest {
         send("ca rotate --force --yes --wait 1ms", StartRotation.class);
         send("ca rotate --skip-waiting --yes", SkipRenewals.class);
         send("apply -f src/test/resources/io/usher/node/command/one-folder.yaml", ChangeSettings.class);
+        send("host start h1", ControlHostPower.class);
         send("host move h1 --pool office --yes", MoveHost.class);
         send("host remove h1 --yes", RemoveHost.class);
         send("cluster set-time --yes", SetLogTime.class);

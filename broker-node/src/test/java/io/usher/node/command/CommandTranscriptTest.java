@@ -121,6 +121,10 @@ class CommandTranscriptTest {
             SampleGateways.register(broker);
             return List.of("");
         }
+        if (words.get(0).equals("call-drivers")) {
+            SamplePower.callDrivers(broker, words.stream().skip(1).findFirst());
+            return List.of("");
+        }
         int end = words.contains(">") ? words.indexOf(">") : words.size();
         Run run = words.contains("^C")
                 ? interrupted(() -> run(broker, words.subList(1, words.indexOf("^C"))))

@@ -88,8 +88,11 @@ final class SampleBroker implements AutoCloseable {
     private final EventFeed feed = new EventFeed(FeedLimits.DEFAULTS, Runnable::run);
     private final LocalReplicatedBroker broker;
     private final Recorder recorder = new Recorder();
-    private final Calls calls =
-            new Calls(recorder, new Headers(new BrokerId("b1"), () -> 7), ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm", "wol")), this::now);
+    private final Calls calls = new Calls(
+            recorder,
+            new Headers(new BrokerId("b1"), () -> 7),
+            ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm", "wol")),
+            this::now);
     private final Tickets tickets = new Tickets(KEY, Runnable::run);
     private final WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);
     private final AssignmentWatches waiting = new AssignmentWatches(calls, tickets);

@@ -1,6 +1,5 @@
 package io.usher.node.api;
 
-import io.usher.node.api.power.PowerWarnings;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.SetLogTime;
@@ -20,6 +19,7 @@ import io.usher.node.api.membership.ClusterSummary;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.power.PowerWarnings;
 import io.usher.node.api.security.SecurityWarnings;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -158,7 +158,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setFeatureLevel(known.featureLevel().value())
                     .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
                     .addAllWarnings(ClusterWarnings.of(all, known.disabled()))
-                    .addAllWarnings(known.warnings()).addAllWarnings(known.power().with(picture.brokers()))
+                    .addAllWarnings(known.warnings())
+                    .addAllWarnings(known.power().with(picture.brokers()))
                     .build();
         }
     }
@@ -174,7 +175,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
             BrokerStatus.Builder shown = ReplicaStatusMapping.toProto(status).toBuilder()
                     .setApiAddress(facts.apiAddress())
                     .setPeerAddress(facts.peerAddress())
-                    .setVersion(facts.version()).addAllPowerDrivers(calls.settings().powerDrivers())
+                    .setVersion(facts.version())
+                    .addAllPowerDrivers(calls.settings().powerDrivers())
                     .setGroup(facts.raftGroup())
                     .setHighestFeatureLevel(FeatureLevel.highest().value())
                     .setClockTime(Timestamps.fromMillis(System.currentTimeMillis()))
@@ -205,7 +207,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .map(broker -> broker.id().value())
                             .toList(),
                     Stream.concat(GatewayWarnings.of(view).stream(), SecurityWarnings.of(view).stream())
-                            .toList(), PowerWarnings.of(view));
+                            .toList(),
+                    PowerWarnings.of(view));
         }
     }
 

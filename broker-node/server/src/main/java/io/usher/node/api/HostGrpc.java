@@ -1,13 +1,5 @@
 package io.usher.node.api;
 
-import io.usher.proto.v1.ResetHostResponse;
-import io.usher.proto.v1.ResetHostRequest;
-import io.usher.proto.v1.StopHostResponse;
-import io.usher.proto.v1.StopHostRequest;
-import io.usher.proto.v1.StartHostResponse;
-import io.usher.proto.v1.StartHostRequest;
-import io.usher.core.model.power.PowerAction;
-import io.usher.node.api.power.PowerCalls;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.Answer;
@@ -22,6 +14,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.PowerAction;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.HostScope;
 import io.usher.node.api.call.Call;
@@ -30,12 +23,13 @@ import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.call.Update;
 import io.usher.node.api.caller.Caller;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.HostPolicyMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.api.power.PowerCalls;
 import io.usher.node.api.watch.HostWatch;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.replication.Freshness;
@@ -59,6 +53,12 @@ import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListHostsResponse;
 import io.usher.proto.v1.MoveHostRequest;
 import io.usher.proto.v1.MoveHostResponse;
+import io.usher.proto.v1.ResetHostRequest;
+import io.usher.proto.v1.ResetHostResponse;
+import io.usher.proto.v1.StartHostRequest;
+import io.usher.proto.v1.StartHostResponse;
+import io.usher.proto.v1.StopHostRequest;
+import io.usher.proto.v1.StopHostResponse;
 import io.usher.proto.v1.UpdateHostRequest;
 import io.usher.proto.v1.UpdateHostResponse;
 import io.usher.proto.v1.WatchHostsRequest;
@@ -229,20 +229,38 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
 
     @Override
     public void startHost(StartHostRequest request, StreamObserver<StartHostResponse> observer) {
-        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.START, request.getName(), request.getRequestId())
-                .thenApply(done -> StartHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
+        calls.answer(
+                request,
+                observer,
+                call -> PowerCalls.control(call, PowerAction.START, request.getName(), request.getRequestId())
+                        .thenApply(done -> StartHostResponse.newBuilder()
+                                .setHeader(done.header())
+                                .setHost(done.object())
+                                .build()));
     }
 
     @Override
     public void stopHost(StopHostRequest request, StreamObserver<StopHostResponse> observer) {
-        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.STOP, request.getName(), request.getRequestId())
-                .thenApply(done -> StopHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
+        calls.answer(
+                request,
+                observer,
+                call -> PowerCalls.control(call, PowerAction.STOP, request.getName(), request.getRequestId())
+                        .thenApply(done -> StopHostResponse.newBuilder()
+                                .setHeader(done.header())
+                                .setHost(done.object())
+                                .build()));
     }
 
     @Override
     public void resetHost(ResetHostRequest request, StreamObserver<ResetHostResponse> observer) {
-        calls.answer(request, observer, call -> PowerCalls.control(call, PowerAction.RESET, request.getName(), request.getRequestId())
-                .thenApply(done -> ResetHostResponse.newBuilder().setHeader(done.header()).setHost(done.object()).build()));
+        calls.answer(
+                request,
+                observer,
+                call -> PowerCalls.control(call, PowerAction.RESET, request.getName(), request.getRequestId())
+                        .thenApply(done -> ResetHostResponse.newBuilder()
+                                .setHeader(done.header())
+                                .setHost(done.object())
+                                .build()));
     }
 
     @Override

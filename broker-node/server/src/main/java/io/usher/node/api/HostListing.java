@@ -1,21 +1,21 @@
 package io.usher.node.api;
 
-import io.usher.core.model.power.HostPower;
-import io.usher.proto.v1.Host.State;
-import io.usher.node.api.mapping.PowerMapping;
-import io.usher.core.model.power.PowerState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
-import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.counts.HostCounts;
+import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.api.mapping.PowerMapping;
+import io.usher.proto.v1.Host.State;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListHostsRequest.Order;
 import java.util.ArrayList;
@@ -46,7 +46,8 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Pow
     static HostListing of(ListHostsRequest request) {
         FieldChecks checks = new FieldChecks();
         Supplier<Optional<PoolId>> pool = checks.check("pool", () -> Names.optional(request.getPool(), Names::pool));
-        Supplier<Optional<PowerState>> power = checks.check("power_state", () -> PowerMapping.state(request.getPowerState()));
+        Supplier<Optional<PowerState>> power =
+                checks.check("power_state", () -> PowerMapping.state(request.getPowerState()));
         if (request.getState() == State.UNRECOGNIZED) {
             checks.violate("state", "must be a known state, found " + request.getStateValue());
         }
@@ -90,7 +91,7 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Pow
     private Predicate<Host> wanted() {
         String part = request.getIdContains().toLowerCase(Locale.ROOT);
         return host -> (request.getState() == State.STATE_UNSPECIFIED || request.getState() == HostMapping.state(host))
- && (power.isEmpty() || power.equals(host.power().map(HostPower::state)))
+                && (power.isEmpty() || power.equals(host.power().map(HostPower::state)))
                 && (!request.getClosedOnly() || isClosed(host))
                 && host.id().value().contains(part);
     }

@@ -1,6 +1,5 @@
 package io.usher.node.api;
 
-import io.usher.node.api.power.QueueOutlook;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.UserName;
@@ -11,11 +10,10 @@ import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
-import io.usher.node.api.mapping.QueueMapping;
+import io.usher.node.api.power.QueueOutlook;
 import io.usher.proto.v1.ListQueueEntriesRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** Lists the users who wait in queues. Filters are joined by AND; an empty one allows all. */
@@ -51,8 +49,7 @@ record QueueListing(Optional<PoolId> pool, Optional<ResourceId> resource, Option
         Optional<String> last = oneMore.size() > page.size()
                 ? Optional.of(objects.get(objects.size() - 1).id().toString())
                 : Optional.empty();
-        return new Listing<>(objects, last)
-                .map(new QueueOutlook(view)::describe);
+        return new Listing<>(objects, last).map(new QueueOutlook(view)::describe);
     }
 
     private boolean isWanted(BrokerView view, QueueEntry entry) {

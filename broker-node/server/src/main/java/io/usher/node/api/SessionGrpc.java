@@ -1,6 +1,5 @@
 package io.usher.node.api;
 
-import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer.Granted;
 import io.usher.core.command.Answer.Queued;
@@ -27,6 +26,7 @@ import io.usher.node.api.mapping.AssignmentFormats;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.QueueMapping;
 import io.usher.node.api.mapping.SessionMapping;
+import io.usher.node.api.power.QueueOutlook;
 import io.usher.node.api.watch.SessionWatch;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.replication.Committed;
@@ -94,8 +94,7 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
     private static CompletionStage<AssignSessionResponse.Builder> place(Call call, Queued queued) {
         return call.read(
                         Freshness.LINEARIZABLE,
-                        view -> view.queueEntry(queued.entry())
-                                .map(entry -> new QueueOutlook(view).describe(entry)))
+                        view -> view.queueEntry(queued.entry()).map(entry -> new QueueOutlook(view).describe(entry)))
                 .thenApply(found -> AssignSessionResponse.newBuilder()
                         .setQueueEntry(found.value().orElseGet(() -> QueueMapping.ended(queued))));
     }

@@ -1,6 +1,5 @@
 package io.usher.node.broker;
 
-import io.usher.node.power.DriverSettings;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.security.IdentityPattern;
@@ -10,6 +9,7 @@ import io.usher.node.broker.config.PeerBroker;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
 import io.usher.node.oidc.OidcSettings;
+import io.usher.node.power.DriverSettings;
 import io.usher.node.replication.BatchSettings;
 import io.usher.node.replication.ElectionSettings;
 import io.usher.node.replication.Peer;
@@ -111,6 +111,7 @@ public record ServerSettings(
         return new ApiSettings(
                 config.limits().defaultDeadline(),
                 config.limits().longestDeadline(),
-                ApiSettings.DEFAULTS.progressInterval(), config.drivers().stream().map(DriverSettings::name).toList());
+                ApiSettings.DEFAULTS.progressInterval(),
+                config.drivers().stream().map(DriverSettings::name).toList());
     }
 }

@@ -250,9 +250,24 @@ public final class BrokerMetrics implements MultiCollector {
     }
 
     private static void addPower(Gauges gauges, List<PoolLevel> pools) {
-        gauges.add("usher_pool_hosts_off", "Hosts of the pool whose machines are off, or are being stopped or reset.", pools, BrokerMetrics::label, pool -> pool.power().off())
-              .add("usher_pool_hosts_starting", "Hosts of the pool whose machines are starting.", pools, BrokerMetrics::label, pool -> pool.power().starting())
-              .add("usher_pool_hosts_failed", "Hosts of the pool whose machines failed to start, stop or reset.", pools, BrokerMetrics::label, pool -> pool.power().failed());
+        gauges.add(
+                        "usher_pool_hosts_off",
+                        "Hosts of the pool whose machines are off, or are being stopped or reset.",
+                        pools,
+                        BrokerMetrics::label,
+                        pool -> pool.power().off())
+                .add(
+                        "usher_pool_hosts_starting",
+                        "Hosts of the pool whose machines are starting.",
+                        pools,
+                        BrokerMetrics::label,
+                        pool -> pool.power().starting())
+                .add(
+                        "usher_pool_hosts_failed",
+                        "Hosts of the pool whose machines failed to start, stop or reset.",
+                        pools,
+                        BrokerMetrics::label,
+                        pool -> pool.power().failed());
     }
 
     private static Labels label(PoolLevel level) {

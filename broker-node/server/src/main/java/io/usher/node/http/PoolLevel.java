@@ -1,13 +1,12 @@
 package io.usher.node.http;
 
-import io.usher.node.api.counts.PowerCounts;
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
 import io.usher.core.state.SeatUse;
+import io.usher.node.api.counts.PowerCounts;
 import java.util.List;
 
 /**
@@ -23,7 +22,16 @@ import java.util.List;
  * @param waiting users in the queue of the pool
  */
 record PoolLevel(
-        PoolId pool, int up, int lost, int open, int sessions, int pending, long seats, long free, int waiting, PowerCounts power) {
+        PoolId pool,
+        int up,
+        int lost,
+        int open,
+        int sessions,
+        int pending,
+        long seats,
+        long free,
+        int waiting,
+        PowerCounts power) {
 
     /** Returns the load of each pool; reads every host, but no session. */
     static List<PoolLevel> of(BrokerView view) {
@@ -63,6 +71,7 @@ record PoolLevel(
                 pending,
                 seats,
                 free,
-                view.queueOf(pool).size(), PowerCounts.of(view.hostsOf(pool)));
+                view.queueOf(pool).size(),
+                PowerCounts.of(view.hostsOf(pool)));
     }
 }

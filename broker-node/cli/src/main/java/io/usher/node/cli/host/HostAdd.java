@@ -1,18 +1,17 @@
 package io.usher.node.cli.host;
 
-import picocli.CommandLine.Mixin;
-import io.usher.node.cli.option.Fields;
-import io.usher.node.cli.power.MachineOption;
 import com.google.common.net.InetAddresses;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ConnectionOptions;
+import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.HostTable;
+import io.usher.node.cli.power.MachineOption;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.AddHostRequest;
 import io.usher.proto.v1.AddHostResponse;
@@ -22,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;

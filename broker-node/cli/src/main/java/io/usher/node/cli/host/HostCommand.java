@@ -1,8 +1,5 @@
 package io.usher.node.cli.host;
 
-import io.usher.proto.v1.Power;
-import io.usher.node.cli.power.MachineOption;
-import io.usher.node.cli.power.HostPowerCommands;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
@@ -21,6 +18,8 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.SettingsText;
 import io.usher.node.cli.output.table.HostTable;
+import io.usher.node.cli.power.HostPowerCommands;
+import io.usher.node.cli.power.MachineOption;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.DescribeHostRequest;
@@ -33,6 +32,7 @@ import io.usher.proto.v1.Label;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListHostsResponse;
 import io.usher.proto.v1.LogonControl;
+import io.usher.proto.v1.Power;
 import io.usher.proto.v1.RequestActionsRequest;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,11 @@ public final class HostCommand extends CommandGroup {
                 description = "Only hosts in this state: ${COMPLETION-CANDIDATES}.")
         private Optional<Host.State> state = Optional.empty();
 
-        @Option(names = "--power", paramLabel = "STATE", converter = WordConverter.PowerState.class, completionCandidates = WordConverter.PowerState.class,
+        @Option(
+                names = "--power",
+                paramLabel = "STATE",
+                converter = WordConverter.PowerState.class,
+                completionCandidates = WordConverter.PowerState.class,
                 description = "Only hosts whose machine is in this state: ${COMPLETION-CANDIDATES}.")
         private Optional<Power.State> power = Optional.empty();
 
@@ -107,7 +111,8 @@ public final class HostCommand extends CommandGroup {
                     HostServiceGrpc.getListHostsMethod(),
                     ListHostsRequest.newBuilder()
                             .setPool(pool.orElse(""))
-                            .setState(state.orElse(Host.State.STATE_UNSPECIFIED)).setPowerState(power.orElse(Power.State.STATE_UNSPECIFIED))
+                            .setState(state.orElse(Host.State.STATE_UNSPECIFIED))
+                            .setPowerState(power.orElse(Power.State.STATE_UNSPECIFIED))
                             .setConsistency(consistency())
                             .build());
             printer.list(response, response.getHostsList(), HostTable.at(now()));

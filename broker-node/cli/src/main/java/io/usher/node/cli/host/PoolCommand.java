@@ -1,6 +1,5 @@
 package io.usher.node.cli.host;
 
-import io.usher.node.cli.power.PowerOptions;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
@@ -20,6 +19,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.PoolTable;
+import io.usher.node.cli.power.PowerOptions;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.node.cli.verb.GetCommand;
 import io.usher.node.cli.verb.ListCommand;

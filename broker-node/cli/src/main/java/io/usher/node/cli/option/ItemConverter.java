@@ -1,8 +1,7 @@
 package io.usher.node.cli.option;
 
-import io.usher.node.cli.output.PowerText;
-import io.usher.proto.v1.ScheduledMinimum;
 import com.google.protobuf.Message;
+import io.usher.node.cli.output.PowerText;
 import io.usher.proto.v1.ClientZone;
 import io.usher.proto.v1.CustomCounter;
 import io.usher.proto.v1.DomainAlias;
@@ -10,6 +9,7 @@ import io.usher.proto.v1.FilterRule;
 import io.usher.proto.v1.Label;
 import io.usher.proto.v1.Route;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.ScheduledMinimum;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;

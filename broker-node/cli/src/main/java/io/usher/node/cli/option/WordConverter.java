@@ -1,6 +1,5 @@
 package io.usher.node.cli.option;
 
-import io.usher.proto.v1.Power;
 import com.google.protobuf.ProtocolMessageEnum;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Action;
@@ -14,6 +13,7 @@ import io.usher.proto.v1.LogLevel;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.NotificationRule;
 import io.usher.proto.v1.OverLimitPolicy;
+import io.usher.proto.v1.Power;
 import io.usher.proto.v1.ReconnectMatch;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.Schedule;

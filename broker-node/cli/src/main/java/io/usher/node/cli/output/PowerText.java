@@ -28,15 +28,20 @@ public final class PowerText {
     public static ScheduledMinimum parseMinimum(String text) {
         Matcher parts = MINIMUM.matcher(text.strip());
         if (!parts.matches()) {
-            throw new IllegalArgumentException("expected WINDOW=HOSTS as in 'mon-fri 07:30-18:00=4', found '" + text + "'");
+            throw new IllegalArgumentException(
+                    "expected WINDOW=HOSTS as in 'mon-fri 07:30-18:00=4', found '" + text + "'");
         }
-        String window = parts.group(1).toLowerCase(Locale.ROOT)
+        String window = parts.group(1)
+                .toLowerCase(Locale.ROOT)
                 .replaceAll("\\h+", " ")
                 .replace('–', '-')
                 .replaceAll(" ?([,-]) ?", "$1")
                 .replaceAll("\\b(\\d:)", "0$1")
                 .strip();
-        return ScheduledMinimum.newBuilder().setWindow(window).setHosts(Integer.parseInt(parts.group(2))).build();
+        return ScheduledMinimum.newBuilder()
+                .setWindow(window)
+                .setHosts(Integer.parseInt(parts.group(2)))
+                .build();
     }
 
     /** Whether the host has a machine that is in another state than on. */
@@ -48,7 +53,8 @@ public final class PowerText {
     public static Optional<String> failure(Host host) {
         PowerFailure failure = host.getPower().getFailure();
         return Optional.of("failed to " + Wording.word(failure.getAction())
-                        + (failure.getCount() > 1 ? " (" + failure.getCount() + " times)" : "") + ": " + Cell.of(failure.getReason()).text())
+                        + (failure.getCount() > 1 ? " (" + failure.getCount() + " times)" : "") + ": "
+                        + Cell.of(failure.getReason()).text())
                 .filter(text -> host.getPower().hasFailure());
     }
 }

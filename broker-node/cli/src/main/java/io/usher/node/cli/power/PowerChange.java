@@ -29,12 +29,18 @@ import picocli.CommandLine.Parameters;
 final class PowerChange {
 
     private static final long PAUSE_MILLIS = 250;
-    private static final Set<Power.State> IN_PROGRESS = Set.of(Power.State.STATE_STARTING, Power.State.STATE_STOPPING, Power.State.STATE_RESETTING);
+    private static final Set<Power.State> IN_PROGRESS =
+            Set.of(Power.State.STATE_STARTING, Power.State.STATE_STOPPING, Power.State.STATE_RESETTING);
 
     @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
     private String name;
 
-    @Option(names = "--wait", paramLabel = "DURATION", converter = ConnectionOptions.DurationConverter.class, description = "Wait up to this time for the result, and fail if the machine does. Without it, the command returns as soon as the request is accepted.")
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = ConnectionOptions.DurationConverter.class,
+            description =
+                    "Wait up to this time for the result, and fail if the machine does. Without it, the command returns as soon as the request is accepted.")
     private Optional<Duration> wait = Optional.empty();
 
     String name() {
@@ -47,17 +53,23 @@ final class PowerChange {
     }
 
     /** @param action start, stop or reset */
-    ExitCode finish(String action, GetHostResponse accepted, BrokerClient broker, Printer printer, Supplier<Instant> now) {
+    ExitCode finish(
+            String action, GetHostResponse accepted, BrokerClient broker, Printer printer, Supplier<Instant> now) {
         String what = "a " + action + " of host " + Wording.id(name);
         boolean waits = wait.isPresent() && !broker.settings().isDryRun();
         GetHostResponse latest = waits ? await(accepted, broker, wait.orElseThrow()) : accepted;
         Host host = latest.getHost();
         if (waits && host.getPower().getState() == Power.State.STATE_FAILED) {
-            throw new CommandFailedException(ExitCode.FAILED, "host " + Wording.id(name) + " " + PowerText.failure(host).orElse("failed"),
-                    "its machine is " + host.getMachine(), "fix the cause and run the command again");
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
+                    "host " + Wording.id(name) + " " + PowerText.failure(host).orElse("failed"),
+                    "its machine is " + host.getMachine(),
+                    "fix the cause and run the command again");
         }
         printer.one(latest, host, HostTable.at(now.get()));
-        printer.summary(ChangeVerb.REQUEST, what + "; it is " + Wording.word(host.getPower().getState()));
+        printer.summary(
+                ChangeVerb.REQUEST,
+                what + "; it is " + Wording.word(host.getPower().getState()));
         return ExitCode.DONE;
     }
 
@@ -69,7 +81,9 @@ final class PowerChange {
                 throw unfinished(ExitCode.PARTLY_DONE, latest.getHost());
             }
             pause(latest.getHost());
-            latest = broker.call(HostServiceGrpc.getGetHostMethod(), GetHostRequest.newBuilder().setName(name).build());
+            latest = broker.call(
+                    HostServiceGrpc.getGetHostMethod(),
+                    GetHostRequest.newBuilder().setName(name).build());
         }
         return latest;
     }
@@ -84,7 +98,11 @@ final class PowerChange {
     }
 
     private CommandFailedException unfinished(ExitCode exit, Host host) {
-        return new CommandFailedException(exit, "host " + Wording.id(name) + " is still " + Wording.word(host.getPower().getState()),
-                "the brokers continue", "see 'usher host get " + Wording.id(name) + "'");
+        return new CommandFailedException(
+                exit,
+                "host " + Wording.id(name) + " is still "
+                        + Wording.word(host.getPower().getState()),
+                "the brokers continue",
+                "see 'usher host get " + Wording.id(name) + "'");
     }
 }

@@ -60,7 +60,8 @@ final class QueueWait {
     }
 
     private void tell(QueueEntry entry) {
-        String line = "Waiting as " + Wording.id(entry.getName()) + ", position " + entry.getPosition() + machine(entry);
+        String line =
+                "Waiting as " + Wording.id(entry.getName()) + ", position " + entry.getPosition() + machine(entry);
         if (!line.equals(shown) && entry.getPosition() > 0) {
             shown = line;
             err.println(line);
@@ -72,6 +73,8 @@ final class QueueWait {
         if (!entry.getStartingHost().isEmpty()) {
             return "; host " + Wording.id(entry.getStartingHost()) + " is starting";
         }
-        return entry.getFailedHost().isEmpty() ? "" : "; the machine of host " + Wording.id(entry.getFailedHost()) + " has failed";
+        return entry.getFailedHost().isEmpty()
+                ? ""
+                : "; the machine of host " + Wording.id(entry.getFailedHost()) + " has failed";
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.node.cli.settings;
 
-import io.usher.proto.v1.ScheduledMinimum;
 import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,6 +12,7 @@ import io.usher.proto.v1.CounterWeights;
 import io.usher.proto.v1.DomainAlias;
 import io.usher.proto.v1.FilterRule;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.ScheduledMinimum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

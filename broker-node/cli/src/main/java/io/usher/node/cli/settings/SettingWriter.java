@@ -1,6 +1,5 @@
 package io.usher.node.cli.settings;
 
-import io.usher.proto.v1.ScheduledMinimum;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
@@ -20,6 +19,7 @@ import io.usher.proto.v1.FilterRule;
 import io.usher.proto.v1.Label;
 import io.usher.proto.v1.Route;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.ScheduledMinimum;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -44,8 +44,8 @@ public enum SettingsKind {
                     Map.entry("scale-down-percent", "30"),
                     Map.entry("scale-hold-time", "10m"),
                     Map.entry("dedicated", "off"),
-Map.entry("stop-delay", "15m"),
-Map.entry("start-timeout", "5m"),
+                    Map.entry("stop-delay", "15m"),
+                    Map.entry("start-timeout", "5m"),
                     Map.entry("prelaunch-hold", "10m"))),
     /** Published desktops and applications. */
     RESOURCES(

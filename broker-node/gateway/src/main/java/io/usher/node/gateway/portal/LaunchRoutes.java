@@ -114,7 +114,12 @@ final class LaunchRoutes {
     private static JsonObject queued(Visitor visitor, QueueEntry entry, LaunchTerms terms) {
         JsonObject place = terms.addTo(JsonObject.of("name", entry.getName()));
         return JsonObject.of(
-                "place", visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place), "position", entry.getPosition(), "machine", machine(entry));
+                "place",
+                visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place),
+                "position",
+                entry.getPosition(),
+                "machine",
+                machine(entry));
     }
 
     /** What the user waits for, without the name of a host; empty for a seat. */
@@ -138,12 +143,15 @@ final class LaunchRoutes {
                         QueueServiceGrpc.getWatchAssignmentMethod(),
                         request,
                         POLL,
-                        news -> news.hasAssignment() || news.getQueueEntry().getPosition() != shown || !machine(news.getQueueEntry()).equals(machine)))
+                        news -> news.hasAssignment()
+                                || news.getQueueEntry().getPosition() != shown
+                                || !machine(news.getQueueEntry()).equals(machine)))
                 .map(news -> news.hasAssignment()
                         ? launched(visitor, news.getAssignment(), terms)
                         : queued(visitor, news.getQueueEntry(), terms))
                 .recover(cause -> CallFailures.isTransient(cause)
-                        ? Future.succeededFuture(JsonObject.of("place", exchange.text("place"), "position", shown, "machine", machine))
+                        ? Future.succeededFuture(
+                                JsonObject.of("place", exchange.text("place"), "position", shown, "machine", machine))
                         : Future.failedFuture(cause));
     }
 

@@ -1,7 +1,7 @@
 package io.usher.node.api.call;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Time limits of calls, and what requests may name.
@@ -11,7 +11,8 @@ import java.time.Duration;
  * @param progressInterval how often an idle watch reports its progress, 100 ms to 1 h
  * @param powerDrivers names of the power drivers in the configuration of this broker
  */
-public record ApiSettings(Duration defaultDeadline, Duration longestDeadline, Duration progressInterval, List<String> powerDrivers) {
+public record ApiSettings(
+        Duration defaultDeadline, Duration longestDeadline, Duration progressInterval, List<String> powerDrivers) {
 
     /** The default deadline is just long enough for an election. */
     public static final ApiSettings DEFAULTS =

@@ -1,7 +1,6 @@
 package io.usher.node.api.counts;
 
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.state.BrokerView;
@@ -17,7 +16,8 @@ import io.usher.core.state.SeatUse;
  * @param seats seats of the hosts that are up and of the open ones
  * @param waiting places in its queue
  */
-public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions, Seats seats, int waiting, PowerCounts power) {
+public record PoolCounts(
+        Pool pool, int hosts, int open, int lost, int sessions, Seats seats, int waiting, PowerCounts power) {
 
     /**
      * Seats of a pool.
@@ -53,6 +53,14 @@ public record PoolCounts(Pool pool, int hosts, int open, int lost, int sessions,
             }
         }
         int waiting = view.queueOf(pool.id()).size();
-        return new PoolCounts(pool, hosts, open, lost, sessions, new Seats(seats, openSeats, free), waiting, PowerCounts.of(view.hostsOf(pool.id())));
+        return new PoolCounts(
+                pool,
+                hosts,
+                open,
+                lost,
+                sessions,
+                new Seats(seats, openSeats, free),
+                waiting,
+                PowerCounts.of(view.hostsOf(pool.id())));
     }
 }

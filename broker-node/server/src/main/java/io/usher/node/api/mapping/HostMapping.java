@@ -1,7 +1,5 @@
 package io.usher.node.api.mapping;
 
-import io.usher.core.model.power.Machine;
-import io.usher.node.api.counts.HostCounts;
 import io.usher.core.command.ControlHostLogons;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
@@ -16,7 +14,9 @@ import io.usher.core.model.host.LogonFailures;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.resource.Route;
+import io.usher.node.api.counts.HostCounts;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.proto.v1.ConnectRequest;
@@ -63,15 +63,18 @@ public final class HostMapping {
         });
         Supplier<List<Route>> routes = RouteMapping.routes(checks, "host.routes", host.getRoutesList());
         Supplier<List<Label>> labels = LabelMapping.ofHost(checks, host.getLabelsList());
-        Supplier<Optional<String>> address = checks.check("host.agentless_address", () -> Names.optional(host.getAgentlessAddress(), HostMapping::endpoint));
-        Supplier<Optional<Machine>> machine = checks.check("host.machine", () -> Names.optional(host.getMachine(), Machine::new));
+        Supplier<Optional<String>> address = checks.check(
+                "host.agentless_address", () -> Names.optional(host.getAgentlessAddress(), HostMapping::endpoint));
+        Supplier<Optional<Machine>> machine =
+                checks.check("host.machine", () -> Names.optional(host.getMachine(), Machine::new));
         return () -> new HostSettings(
                 new HostPolicy(weight.get(), seats.get(), pending.get(), timeouts.get()),
                 control.get(),
                 description.get(),
                 routes.get(),
                 labels.get(),
-                address.get(), machine.get());
+                address.get(),
+                machine.get());
     }
 
     private static String endpoint(String text) {
@@ -116,7 +119,9 @@ public final class HostMapping {
 
     /** A host that is off is neither up nor lost, so programs that know nothing of power neither use nor remove it. */
     public static io.usher.proto.v1.Host.State state(Host host) {
-        return host.isUp() || host.isLost() ? STATES.toProto(host.status().state()) : io.usher.proto.v1.Host.State.STATE_OFF;
+        return host.isUp() || host.isLost()
+                ? STATES.toProto(host.status().state())
+                : io.usher.proto.v1.Host.State.STATE_OFF;
     }
 
     /** Returns the host without the values that follow from its pool and its sessions. */

@@ -1,7 +1,5 @@
 package io.usher.node.api.mapping;
 
-import io.usher.core.model.power.PowerPolicy;
-import io.usher.node.api.counts.PoolCounts;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.CreatePool;
 import io.usher.core.model.LogPosition;
@@ -16,9 +14,11 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SessionPolicy;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.session.ReconnectMatch;
 import io.usher.core.model.session.UserLimit;
+import io.usher.node.api.counts.PoolCounts;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.proto.v1.ControlPoolLogonsRequest;
@@ -95,7 +95,8 @@ public final class PoolMapping {
                 open.get(),
                 autoscale.get(),
                 dedication.get(),
-                routes.get(), Optional.of(power.get()));
+                routes.get(),
+                Optional.of(power.get()));
     }
 
     private static Supplier<SessionPolicy> sessions(FieldChecks checks, io.usher.proto.v1.Pool pool) {
@@ -200,7 +201,10 @@ public final class PoolMapping {
                 .setSessionCount(counted.sessions())
                 .setSeatCount(counted.seats().up())
                 .setOpenHostCount(counted.open())
-                .setLostHostCount(counted.lost()).setOffHostCount(counted.power().off()).setStartingHostCount(counted.power().starting()).setFailedHostCount(counted.power().failed())
+                .setLostHostCount(counted.lost())
+                .setOffHostCount(counted.power().off())
+                .setStartingHostCount(counted.power().starting())
+                .setFailedHostCount(counted.power().failed())
                 .setOpenSeatCount(counted.seats().open())
                 .setFreeSeatCount(counted.seats().free())
                 .setWaitingCount(counted.waiting());

@@ -24,9 +24,12 @@ import java.util.function.Supplier;
 /** Maps the power of hosts and the power policies of pools. */
 public final class PowerMapping {
 
-    private static final EnumMapping<PowerState, Power.State> STATES = EnumMapping.of(PowerState.class, Power.State.class, "STATE_");
-    private static final EnumMapping<PowerCause, Power.Cause> CAUSES = EnumMapping.of(PowerCause.class, Power.Cause.class, "CAUSE_");
-    private static final EnumMapping<PowerAction, PowerFailure.Action> ACTIONS = EnumMapping.of(PowerAction.class, PowerFailure.Action.class, "ACTION_");
+    private static final EnumMapping<PowerState, Power.State> STATES =
+            EnumMapping.of(PowerState.class, Power.State.class, "STATE_");
+    private static final EnumMapping<PowerCause, Power.Cause> CAUSES =
+            EnumMapping.of(PowerCause.class, Power.Cause.class, "CAUSE_");
+    private static final EnumMapping<PowerAction, PowerFailure.Action> ACTIONS =
+            EnumMapping.of(PowerAction.class, PowerFailure.Action.class, "ACTION_");
 
     private static final PowerPolicy DEFAULTS = PowerPolicy.DEFAULTS;
 
@@ -46,12 +49,13 @@ public final class PowerMapping {
             builder.setStateTime(Times.of(power.since()));
         }
         power.idleSince().map(Times::of).ifPresent(builder::setIdleTime);
-        power.failure().ifPresent(failure -> builder.setFailure(PowerFailure.newBuilder()
-                .setAction(ACTIONS.toProto(failure.action()))
-                .setReason(failure.reason())
-                .setFailureTime(Times.of(failure.time()))
-                .setCount(failure.count())
-                .setRetryTime(Times.of(failure.pauseEnds()))));
+        power.failure()
+                .ifPresent(failure -> builder.setFailure(PowerFailure.newBuilder()
+                        .setAction(ACTIONS.toProto(failure.action()))
+                        .setReason(failure.reason())
+                        .setFailureTime(Times.of(failure.time()))
+                        .setCount(failure.count())
+                        .setRetryTime(Times.of(failure.pauseEnds()))));
         return builder.build();
     }
 
@@ -59,12 +63,30 @@ public final class PowerMapping {
     static Supplier<PowerPolicy> policy(FieldChecks checks, Pool pool) {
         Duration delay = DEFAULTS.stopDelay();
         Duration timeout = DEFAULTS.startTimeout();
-        Supplier<Integer> hosts = checks.check("pool.min_running_hosts", () -> limits(pool.getMinRunningHosts(), 0, delay, timeout).minHosts());
-        Supplier<Integer> seats = checks.check("pool.spare_seats", () -> limits(0, pool.getSpareSeats(), delay, timeout).spareSeats());
-        Supplier<Duration> stop = checks.check("pool.stop_delay", () -> limits(0, 0, pool.hasStopDelay() ? Times.duration(pool.getStopDelay()) : delay, timeout).stopDelay());
-        Supplier<Duration> start = checks.check("pool.start_timeout", () -> limits(0, 0, delay, pool.hasStartTimeout() ? Times.duration(pool.getStartTimeout()) : timeout).startTimeout());
+        Supplier<Integer> hosts = checks.check(
+                "pool.min_running_hosts",
+                () -> limits(pool.getMinRunningHosts(), 0, delay, timeout).minHosts());
+        Supplier<Integer> seats = checks.check(
+                "pool.spare_seats",
+                () -> limits(0, pool.getSpareSeats(), delay, timeout).spareSeats());
+        Supplier<Duration> stop = checks.check(
+                "pool.stop_delay",
+                () -> limits(0, 0, pool.hasStopDelay() ? Times.duration(pool.getStopDelay()) : delay, timeout)
+                        .stopDelay());
+        Supplier<Duration> start = checks.check(
+                "pool.start_timeout",
+                () -> limits(0, 0, delay, pool.hasStartTimeout() ? Times.duration(pool.getStartTimeout()) : timeout)
+                        .startTimeout());
         Supplier<Timetable> timetable = timetable(checks, pool);
-        return () -> new PowerPolicy(pool.getAutoPower(), hosts.get(), seats.get(), stop.get(), start.get(), pool.getResetAfterLogOff(), pool.getStopAgentless(), timetable.get());
+        return () -> new PowerPolicy(
+                pool.getAutoPower(),
+                hosts.get(),
+                seats.get(),
+                stop.get(),
+                start.get(),
+                pool.getResetAfterLogOff(),
+                pool.getStopAgentless(),
+                timetable.get());
     }
 
     private static PowerPolicy limits(int minHosts, int spareSeats, Duration stopDelay, Duration startTimeout) {
@@ -80,7 +102,8 @@ public final class PowerMapping {
             return new Timetable("", all, List.of()).minimums();
         });
         Supplier<List<Holiday>> holidays = checks.check("pool.holidays", () -> {
-            List<Holiday> all = pool.getHolidaysList().stream().map(Holiday::new).toList();
+            List<Holiday> all =
+                    pool.getHolidaysList().stream().map(Holiday::new).toList();
             return new Timetable("", List.of(), all).holidays();
         });
         return () -> new Timetable(zone.get(), minimums.get(), holidays.get());
@@ -105,7 +128,11 @@ public final class PowerMapping {
                 .setResetAfterLogOff(policy.resetAfterLogOff())
                 .setStopAgentless(policy.stopAgentless())
                 .setTimeZone(policy.timetable().zone());
-        policy.timetable().minimums().forEach(minimum -> builder.addScheduledMinimumsBuilder().setWindow(minimum.window()).setHosts(minimum.hosts()));
+        policy.timetable()
+                .minimums()
+                .forEach(minimum -> builder.addScheduledMinimumsBuilder()
+                        .setWindow(minimum.window())
+                        .setHosts(minimum.hosts()));
         policy.timetable().holidays().forEach(holiday -> builder.addHolidays(holiday.value()));
     }
 }

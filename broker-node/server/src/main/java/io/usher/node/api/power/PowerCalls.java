@@ -24,7 +24,8 @@ public final class PowerCalls {
     public static CompletionStage<Updated<Host>> control(Call call, PowerAction action, String name, String requestId) {
         HostId id = new FieldChecks().checkRequestId(requestId).required("name", () -> Names.host(name));
         return call.submit(new ControlHostPower(id, action), requestId)
-                .thenApply(committed -> new Updated<>(call.header(committed), HostMapping.toProto(((HostAnswer) committed.reply()).host())));
+                .thenApply(committed -> new Updated<>(
+                        call.header(committed), HostMapping.toProto(((HostAnswer) committed.reply()).host())));
     }
 
     /** Any broker may become the primary, so a driver that this one lacks is a mistake even if others have it. */
@@ -37,9 +38,10 @@ public final class PowerCalls {
     private static Machine requireDriver(Machine machine, Calls calls) {
         List<String> known = calls.settings().powerDrivers();
         if (!known.contains(machine.driver())) {
-            throw new IllegalArgumentException("broker " + calls.headers().brokerId() + " has no power driver '" + machine.driver() + "' (it has "
-                    + (known.isEmpty() ? "none" : String.join(", ", known))
-                    + "); drivers are defined by power.drivers in the configuration file of every broker");
+            throw new IllegalArgumentException(
+                    "broker " + calls.headers().brokerId() + " has no power driver '" + machine.driver() + "' (it has "
+                            + (known.isEmpty() ? "none" : String.join(", ", known))
+                            + "); drivers are defined by power.drivers in the configuration file of every broker");
         }
         return machine;
     }

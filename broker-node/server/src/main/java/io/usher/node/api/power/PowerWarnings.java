@@ -28,31 +28,40 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
 
     /** Reads each host. */
     public static PowerWarnings of(BrokerView view) {
-        List<Host> failed = view.hosts().stream().filter(host -> host.powerState() == PowerState.FAILED).toList();
+        List<Host> failed = view.hosts().stream()
+                .filter(host -> host.powerState() == PowerState.FAILED)
+                .toList();
         List<String> failures = new ArrayList<>();
-        failed.stream().limit(MAX_FAILURES).forEach(host -> host.power().flatMap(HostPower::failure).ifPresent(failure -> {
-            String verb = failure.action().name().toLowerCase(Locale.ROOT);
-            failures.add("host " + host.id() + " failed to " + verb + ": " + failure.reason() + "; try again with 'usher host " + verb + " " + host.id() + "'");
-        }));
+        failed.stream()
+                .limit(MAX_FAILURES)
+                .forEach(host -> host.power().flatMap(HostPower::failure).ifPresent(failure -> {
+                    String verb = failure.action().name().toLowerCase(Locale.ROOT);
+                    failures.add("host " + host.id() + " failed to " + verb + ": " + failure.reason()
+                            + "; try again with 'usher host " + verb + " " + host.id() + "'");
+                }));
         if (failed.size() > MAX_FAILURES) {
             failures.add(failed.size() + " machines have failed in all; see 'usher host list --power failed'");
         }
-        return new PowerWarnings(failures, view.hosts().stream()
-                .flatMap(host -> host.settings().machine().stream())
-                .map(machine -> machine.driver())
-                .distinct()
-                .sorted()
-                .toList());
+        return new PowerWarnings(
+                failures,
+                view.hosts().stream()
+                        .flatMap(host -> host.settings().machine().stream())
+                        .map(machine -> machine.driver())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     /** Returns one sentence for each problem, including brokers that could not call a driver as the primary. */
     public List<String> with(List<BrokerStatus> brokers) {
         Stream<String> missing = brokers.stream()
                 .filter(broker -> broker.getError().isEmpty())
-                .flatMap(broker -> drivers.stream()
-                        .filter(driver -> !broker.getPowerDriversList().contains(driver))
-                        .map(driver -> "broker " + broker.getBroker() + " lacks the power driver " + driver
-                                + ", which hosts use; add it to power.drivers in its configuration file and restart it"));
+                .flatMap(
+                        broker -> drivers.stream()
+                                .filter(driver -> !broker.getPowerDriversList().contains(driver))
+                                .map(
+                                        driver -> "broker " + broker.getBroker() + " lacks the power driver " + driver
+                                                + ", which hosts use; add it to power.drivers in its configuration file and restart it"));
         return Stream.concat(failures.stream(), missing).toList();
     }
 }

@@ -27,15 +27,20 @@ public final class QueueOutlook {
     public QueueOutlook(BrokerView view) {
         this.view = view;
         positions = QueueMapping.positions(view);
-        hasMachines = !positions.isEmpty() && view.hosts().stream().anyMatch(host -> host.power().isPresent() && !host.isReady());
+        hasMachines = !positions.isEmpty()
+                && view.hosts().stream().anyMatch(host -> host.power().isPresent() && !host.isReady());
     }
 
     public io.usher.proto.v1.QueueEntry describe(QueueEntry entry) {
         var described = QueueMapping.toProto(entry, positions.getOrDefault(entry.id(), 0));
         return awaited(entry)
                 .map(host -> host.powerState() == PowerState.FAILED
-                        ? described.toBuilder().setFailedHost(Names.of(host.id())).build()
-                        : described.toBuilder().setStartingHost(Names.of(host.id())).build())
+                        ? described.toBuilder()
+                                .setFailedHost(Names.of(host.id()))
+                                .build()
+                        : described.toBuilder()
+                                .setStartingHost(Names.of(host.id()))
+                                .build())
                 .orElse(described);
     }
 
@@ -43,7 +48,9 @@ public final class QueueOutlook {
         if (!hasMachines) {
             return Optional.empty();
         }
-        return Demand.of(view, entry).flatMap(demand -> awaited.computeIfAbsent(
-                List.of(demand.ownHost(), demand.pools(), demand.labels()), same -> AwaitedMachine.of(view, entry)));
+        return Demand.of(view, entry)
+                .flatMap(demand -> awaited.computeIfAbsent(
+                        List.of(demand.ownHost(), demand.pools(), demand.labels()),
+                        same -> AwaitedMachine.of(view, entry)));
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.node.api.watch;
 
-import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.usher.core.command.Answer.Granted;
 import io.usher.core.command.Refusal;
@@ -16,7 +15,7 @@ import io.usher.node.api.call.Call;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.mapping.AssignmentFormats;
-import io.usher.node.api.mapping.QueueMapping;
+import io.usher.node.api.power.QueueOutlook;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.WatchAssignmentResponse;

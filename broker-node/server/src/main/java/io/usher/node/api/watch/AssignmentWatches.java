@@ -1,6 +1,5 @@
 package io.usher.node.api.watch;
 
-import io.usher.node.api.power.QueueOutlook;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.KeepWaiting;
@@ -17,7 +16,7 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.AssignmentFormats;
 import io.usher.node.api.mapping.Names;
-import io.usher.node.api.mapping.QueueMapping;
+import io.usher.node.api.power.QueueOutlook;
 import io.usher.node.api.watch.AssignmentWatch.Look;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
@@ -29,9 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,8 +150,7 @@ public final class AssignmentWatches {
     private static Map<AssignmentWatch, Look> look(BrokerView view, List<AssignmentWatch> watches) {
         QueueOutlook outlook = new QueueOutlook(view);
         Map<AssignmentWatch, Look> looks = new ConcurrentHashMap<>();
-        watches.forEach(watch ->
-                looks.put(watch, Look.at(view, watch.id(), outlook)));
+        watches.forEach(watch -> looks.put(watch, Look.at(view, watch.id(), outlook)));
         return looks;
     }
 

@@ -80,6 +80,12 @@ export const WORDS = {
     "VERDICT_OCCUPIED": "in use by another user",
     "VERDICT_REMOVED": "removed from the site",
     "VERDICT_HAS_SESSION": "already running the user's session",
+    "VERDICT_OFF": "off",
+    "VERDICT_STARTING": "starting",
+    "VERDICT_STOPPING": "stopping",
+    "VERDICT_RESETTING": "being reset",
+    "VERDICT_POWER_FAILED": "failed to start or stop",
+    "VERDICT_NOT_RESET": "not reset since its last use",
     "VERDICT_UNSUITABLE": "missing a required label"
   },
   "BalancingMethod": {

@@ -1,17 +1,17 @@
 package io.usher.node.cli.output.table;
 
-import io.usher.proto.v1.Power;
 import com.google.protobuf.Timestamp;
-import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.LabelText;
+import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.RouteText;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Load;
 import io.usher.proto.v1.LogonControl;
+import io.usher.proto.v1.Power;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +56,11 @@ public final class HostTable {
                                 host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
                         Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
                         Column.wide("MACHINE", Host::getMachine),
-                        Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
-                        Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
+                        Column.wide(
+                                "POWER-CAUSE",
+                                host -> Wording.word(host.getPower().getCause())),
+                        Column.wide(
+                                "POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
                         Column.wide("ETAG", Host::getEtag),
                         Column.wide("DESCRIPTION", Host::getDescription)));
     }

@@ -1,7 +1,7 @@
 package io.usher.node.cli.output.table;
 
-import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.Column;
+import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.RouteText;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
@@ -51,7 +51,9 @@ public final class PoolTable {
                     Column.wide("AUTOSCALE", PoolTable::autoscale),
                     Column.wide("AUTO-POWER", PoolTable::autoPower),
                     Column.wide("POWER-SCHEDULE", PoolTable::powerSchedule),
-                    Column.wide("START-TIMEOUT", pool -> pool.hasStartTimeout() ? Wording.span(pool.getStartTimeout()) : ""),
+                    Column.wide(
+                            "START-TIMEOUT",
+                            pool -> pool.hasStartTimeout() ? Wording.span(pool.getStartTimeout()) : ""),
                     Column.wide("RESET-AFTER-LOG-OFF", pool -> pool.getResetAfterLogOff() ? "yes" : "no"),
                     Column.wide("STOP-AGENTLESS", pool -> pool.getStopAgentless() ? "yes" : "no"),
                     Column.wide("ROUTES", pool -> RouteText.of(pool.getRoutesList())),
@@ -112,13 +114,16 @@ public final class PoolTable {
 
     private static String autoPower(Pool pool) {
         return pool.getAutoPower()
-                ? "min. hosts " + pool.getMinRunningHosts() + ", spare seats " + pool.getSpareSeats() + ", stop after " + Wording.span(pool.getStopDelay())
+                ? "min. hosts " + pool.getMinRunningHosts() + ", spare seats " + pool.getSpareSeats() + ", stop after "
+                        + Wording.span(pool.getStopDelay())
                 : "off";
     }
 
     private static String powerSchedule(Pool pool) {
         return Stream.of(
-                        pool.getScheduledMinimumsList().stream().map(PowerText::of).collect(Collectors.joining(", ")),
+                        pool.getScheduledMinimumsList().stream()
+                                .map(PowerText::of)
+                                .collect(Collectors.joining(", ")),
                         pool.getHolidaysCount() == 0 ? "" : "not on " + String.join(", ", pool.getHolidaysList()),
                         pool.getTimeZone())
                 .filter(part -> !part.isEmpty())
