@@ -9,6 +9,7 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostLogons;
+import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.CreateBinding;
 import io.usher.core.command.CreateFolder;

@@ -113,10 +113,6 @@ public final class HostMapping {
         return CONTROLS.toProto(control);
     }
 
-    static io.usher.proto.v1.Host.State toProto(HostState state) {
-        return STATES.toProto(state);
-    }
-
     /** A host that is off is neither up nor lost, so programs that know nothing of power neither use nor remove it. */
     public static io.usher.proto.v1.Host.State state(Host host) {
         return host.isUp() || host.isLost()

@@ -90,7 +90,7 @@ public final class WhatIfMapping {
                 .setSeats(forecast.seats())
                 .setTakenBefore(forecast.takenBefore())
                 .setTakenAfter(forecast.takenAfter())
-                .setState(HostMapping.toProto(after.status().state()))
+                .setState(HostMapping.state(after))
                 .setLogonControl(HostMapping.toProto(after.settings().logonControl()))
                 .build();
     }

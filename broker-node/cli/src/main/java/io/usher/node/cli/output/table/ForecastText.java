@@ -62,7 +62,7 @@ public final class ForecastText {
                     Cell.of(Wording.id(host.getPool())),
                     new Cell(
                             Wording.word(host.getState()),
-                            host.getState() == Host.State.STATE_UP ? Cell.Tone.NORMAL : Cell.Tone.BAD),
+                            host.getState() == Host.State.STATE_LOST ? Cell.Tone.BAD : Cell.Tone.NORMAL),
                     Cell.of(Wording.word(host.getLogonControl())),
                     Cell.of(Integer.toString(host.getSeats())),
                     Cell.of(Integer.toString(host.getTakenBefore())),
