@@ -108,6 +108,17 @@ assert.deepEqual(troubles(cutOff, []), [{ level: "warning", text: "Broker b3 is 
 const leaderless = site(false, ["b1", "ROLE_SECONDARY", ""], ["b2", "ROLE_SECONDARY", ""]);
 assert.deepEqual(troubles(leaderless, []).map(({ level }) => level), ["bad"], "said once, not of each broker");
 
+const packed = {
+  name: "pools/office", hostCount: 3, openHostCount: 0, lostHostCount: 0, offHostCount: 3, startingHostCount: 0,
+  failedHostCount: 0, freeSeatCount: 0, waitingCount: 0, minOpenHosts: 0
+};
+const problems = (changes) => troubles(well, [{ ...packed, ...changes }]).map(({ text }) => text);
+assert.deepEqual(problems({}), [], "hosts that are off are no problem");
+assert.deepEqual(problems({ openHostCount: 1, offHostCount: 2 }), [], "nor is a full host beside them");
+assert.deepEqual(problems({ offHostCount: 2, startingHostCount: 1, waitingCount: 2 }), []);
+assert.deepEqual(problems({ waitingCount: 2 }), ["Pool office: no open hosts and 2 waiting."], "unless none starts");
+assert.deepEqual(problems({ offHostCount: 2, failedHostCount: 1 }), ["Pool office: 1 host failed to start or stop."]);
+
 // As much of a page as a sentence needs.
 class Part {
   constructor(tag, text = "") {

@@ -16,6 +16,8 @@ import io.usher.core.command.HostLoad;
 import io.usher.core.command.KeepWaiting;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.MarkHostOff;
+import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.PromoteBroker;
 import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.command.RecordDelivery;
@@ -32,7 +34,9 @@ import io.usher.core.command.RemoveBroker;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
+import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewNotificationRule;
+import io.usher.core.command.ReviewPower;
 import io.usher.core.command.ReviewScaling;
 import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.StandIn;
@@ -156,6 +160,16 @@ final class CommandsWithoutVerb {
             Map.entry(new AdvanceRotation(NEW_CAS, RotationPhase.TRUST), "the primary, when all brokers are ready"),
             Map.entry(new ConfirmRenewal(new RenewedKey("a".repeat(64))), "a broker, for a holder that has renewed"),
             Map.entry(new ReviewScaling(), "the primary, when a pool should have more hosts or fewer"),
+            Map.entry(new ReviewPower(List.of()), "the primary, when a machine should start or stop"),
+            Map.entry(
+                    new PermitPowerCall(new HostId("h1"), new LogPosition(9, 0), Duration.ofSeconds(30)),
+                    "the primary, before it stops or resets a machine"),
+            Map.entry(
+                    new ReportPower(new HostId("h1"), new LogPosition(9, 0), Optional.empty()),
+                    "the primary, after a call of a driver"),
+            Map.entry(
+                    new MarkHostOff(new HostId("h1"), new LogPosition(9, 0)),
+                    "the primary, when the machine of a lost host is off"),
             Map.entry(new ExpireLeases(10), "the primary, when a lease is over"));
 
     private CommandsWithoutVerb() {}

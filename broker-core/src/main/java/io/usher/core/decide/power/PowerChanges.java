@@ -9,6 +9,7 @@ import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
@@ -153,7 +154,7 @@ public final class PowerChanges {
         if (action == PowerAction.STOP) {
             return stillRunning(host, action);
         }
-        String what = power.started() ? "the host did not register" : "the driver did not start it";
+        String what = power.started() ? PowerFailure.NOT_REGISTERED : "the driver did not start it";
         return failed(host, action, what + " within " + timeout.toSeconds() + " s");
     }
 

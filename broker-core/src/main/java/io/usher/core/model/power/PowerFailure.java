@@ -16,6 +16,9 @@ public record PowerFailure(PowerAction action, String reason, LogTime time, int 
     /** Longest reason in characters. */
     public static final int MAX_REASON = 512;
 
+    /** How the reason begins if the machine was started, but its agent stayed silent. */
+    public static final String NOT_REGISTERED = "the host did not register";
+
     static final int MAX_COUNT = 1_000_000;
 
     private static final int MAX_DOUBLINGS = 6;

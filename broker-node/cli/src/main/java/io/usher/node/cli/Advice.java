@@ -145,7 +145,8 @@ public final class Advice {
         advice.put(ErrorReason.ERROR_REASON_BINDING_NOT_FOUND, "see 'usher binding list'");
         advice.put(
                 ErrorReason.ERROR_REASON_BOUND_HOST_UNAVAILABLE,
-                "see 'usher host get'; bring the host back, or run 'usher binding delete' to get another one; for a host that is off, use --wait");
+                "see 'usher host get'; bring the host back, or run 'usher binding delete' to get another one;"
+                        + " for a host that is off, use --wait");
         advice.put(ErrorReason.ERROR_REASON_MACHINE_FAILED, "see 'usher host get', fix the cause, and ask again");
         advice.put(
                 ErrorReason.ERROR_REASON_HOST_HAS_NO_MACHINE, "set one with 'usher host update --machine DRIVER:ID'");

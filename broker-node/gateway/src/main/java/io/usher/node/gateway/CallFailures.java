@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.wire.Sockets;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,14 @@ public final class CallFailures {
                 .flatMap(CallFailedException::reason)
                 .orElseGet(() -> Status.fromThrowable(cause).getCode().name())
                 .toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a detail of the broker's refusal; empty if it has none of that name. */
+    public static String detail(Throwable cause, String name) {
+        return failedCall(cause)
+                .map(failed -> failed.details().decisive().metadata())
+                .orElse(Map.of())
+                .getOrDefault(name, "");
     }
 
     private static Optional<CallFailedException> failedCall(Throwable cause) {

@@ -147,7 +147,8 @@ public final class NotificationSender {
     }
 
     private static Duration firstPause(Notification notification) {
-        boolean mayGrow = notification.condition().measure() == NotificationMeasure.LOST_HOSTS
+        NotificationMeasure measure = notification.condition().measure();
+        boolean mayGrow = (measure == NotificationMeasure.LOST_HOSTS || measure == NotificationMeasure.FAILED_HOSTS)
                 && !notification.isResolution()
                 && notification.delivery().attempts() == 0;
         return mayGrow ? SETTLING : Duration.ZERO;

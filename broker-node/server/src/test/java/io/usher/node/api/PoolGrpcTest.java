@@ -6,6 +6,7 @@ import com.google.protobuf.Duration;
 import io.grpc.Status.Code;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.HostLoad;
+import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
@@ -28,6 +29,7 @@ import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.OverLimitPolicy;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.ReconnectMatch;
+import io.usher.proto.v1.ScheduledMinimum;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -133,12 +135,31 @@ class PoolGrpcTest {
                 .setPrelaunchHold(Duration.newBuilder().setSeconds(90))
                 .setDedicated(Dedication.DEDICATION_DEVICE)
                 .setBindingUnused(Duration.newBuilder().setSeconds(3_600))
+                .mergeFrom(power())
                 .build();
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
 
         pools.create("office", wanted);
 
         Pool found = pools.get("office");
         assertThat(found.toBuilder().clearName().clearEtag().build()).isEqualTo(wanted);
+    }
+
+    private static Pool power() {
+        return Pool.newBuilder()
+                .setAutoPower(true)
+                .setMinRunningHosts(1)
+                .setSpareSeats(5)
+                .setStopDelay(Duration.getDefaultInstance())
+                .setStartTimeout(Duration.newBuilder().setSeconds(60))
+                .addScheduledMinimums(ScheduledMinimum.newBuilder()
+                        .setWindow("mon-fri 07:30-18:00")
+                        .setHosts(4))
+                .addHolidays("2027-01-01")
+                .setTimeZone("Europe/Berlin")
+                .setResetAfterLogOff(true)
+                .setStopAgentless(true)
+                .build();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
+import io.usher.core.command.AddHost;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.MarkHostLost;
@@ -27,6 +28,11 @@ import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
@@ -43,6 +49,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -163,9 +170,24 @@ class ValidateOnlyTest {
         change("AddHost", "host_id: 'win7' host { pool: 'pools/office' agentless_address: 'win7:3389' }");
         change("CreatePool", "pool_id: 'spare'");
         change("MoveHost", "name: 'hosts/win7' pool: 'pools/spare'");
+        changePower();
         change("SetNotificationRule", "rule { name: 'notificationRules/lost' measure: MEASURE_LOST_HOSTS }");
         change("DeleteNotificationRule", "name: 'notificationRules/lost'");
         change("ChangeSettings", "changes { create_pool { pool_id: 'kiosk' pool { description: 'first' } } }");
+    }
+
+    private void changePower() {
+        for (String verb : List.of("start", "stop", "reset")) {
+            HostSettings settings = new HostSettings(
+                    HostPolicy.INHERITED, LogonControl.ENABLED, "", List.of(), List.of(), Optional.of(verb + ":3389"));
+            api.broker.apply(new AddHost(
+                    new HostId(verb),
+                    new PoolId("spare"),
+                    settings.withMachine(Optional.of(new Machine("kvm:" + verb)))));
+        }
+        change("StartHost", "name: 'hosts/start'");
+        change("StopHost", "name: 'hosts/stop'");
+        change("ResetHost", "name: 'hosts/reset'");
     }
 
     private void changeJoiningBrokers() {

@@ -11,8 +11,8 @@ public final class MachineOption {
     @Option(
             names = "--machine",
             paramLabel = "DRIVER:ID",
-            description =
-                    "The machine that runs the host, so that Usher can start and stop it, as in kvm:desk-7. DRIVER is one of power.drivers in the brokers' configuration.")
+            description = "The machine that runs the host, so that Usher can start and stop it, as in kvm:desk-7."
+                    + " DRIVER is one of power.drivers in the brokers' configuration.")
     private Optional<String> machine = Optional.empty();
 
     @Option(names = "--no-machine", description = "Do not manage the power of the host.")

@@ -39,8 +39,8 @@ final class PowerChange {
             names = "--wait",
             paramLabel = "DURATION",
             converter = ConnectionOptions.DurationConverter.class,
-            description =
-                    "Wait up to this time for the result, and fail if the machine does. Without it, the command returns as soon as the request is accepted.")
+            description = "Wait up to this time for the result, and fail if the machine does. Without it, the command"
+                    + " returns as soon as the request is accepted.")
     private Optional<Duration> wait = Optional.empty();
 
     String name() {

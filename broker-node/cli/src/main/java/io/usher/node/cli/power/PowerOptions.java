@@ -20,8 +20,8 @@ public final class PowerOptions {
             names = "--auto-power",
             paramLabel = "BOOLEAN",
             arity = "1",
-            description =
-                    "Whether hosts with a machine start and stop with demand: true, false. New sessions then go to the fullest host. Default for a new pool: false.")
+            description = "Whether hosts with a machine start and stop with demand: true, false. New sessions then go"
+                    + " to the fullest host. Default for a new pool: false.")
     private Optional<Boolean> autoPower = Optional.empty();
 
     @Option(
@@ -48,16 +48,16 @@ public final class PowerOptions {
             names = "--start-timeout",
             paramLabel = "DURATION",
             converter = ConnectionOptions.DurationConverter.class,
-            description =
-                    "How long a host may take to come up before its start counts as failed, 1s to 1h. Default for a new pool: 5m.")
+            description = "How long a host may take to come up before its start counts as failed, 1s to 1h. Default"
+                    + " for a new pool: 5m.")
     private Optional<Duration> startTimeout = Optional.empty();
 
     @Option(
             names = "--scheduled-minimum",
             paramLabel = "WINDOW=N",
             converter = MinimumConverter.class,
-            description =
-                    "Number of hosts that --auto-power keeps running at certain times, as in 'mon-fri 07:30-18:00=4'. Can be repeated; replaces all scheduled minimums.")
+            description = "Number of hosts that --auto-power keeps running at certain times, as in 'mon-fri"
+                    + " 07:30-18:00=4'. Can be repeated; replaces all scheduled minimums.")
     private List<ScheduledMinimum> minimums = List.of();
 
     @Option(names = "--no-scheduled-minimums", description = "Remove all scheduled minimums.")
@@ -85,16 +85,16 @@ public final class PowerOptions {
             names = "--reset-after-log-off",
             paramLabel = "BOOLEAN",
             arity = "1",
-            description =
-                    "Whether a host takes one session and is then reset to its snapshot, which discards all changes on it: true, false. Default for a new pool: false.")
+            description = "Whether a host takes one session and is then reset to its snapshot, which discards all"
+                    + " changes on it: true, false. Default for a new pool: false.")
     private Optional<Boolean> reset = Optional.empty();
 
     @Option(
             names = "--stop-agentless",
             paramLabel = "BOOLEAN",
             arity = "1",
-            description =
-                    "Whether agentless hosts are stopped and reset too, although they may have sessions that Usher cannot see: true, false. Default for a new pool: false.")
+            description = "Whether agentless hosts are stopped and reset too, although they may have sessions that"
+                    + " Usher cannot see: true, false. Default for a new pool: false.")
     private Optional<Boolean> stopAgentless = Optional.empty();
 
     public Fields fill(Fields fields, Pool.Builder pool) {

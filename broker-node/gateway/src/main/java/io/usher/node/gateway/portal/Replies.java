@@ -4,12 +4,14 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.RateLimiter;
 import io.grpc.Status;
 import io.usher.client.CallFailedException;
+import io.usher.core.model.power.PowerFailure;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /** Turns the results and failures of routes into responses. Thread-safe. */
 final class Replies {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
+
+    /** Verdicts on a user's own host that the request itself has woken. */
+    private static final Set<String> WAKING = Set.of("OFF", "STARTING", "STOPPING", "RESETTING");
 
     /** Unauthenticated clients can cause refusals, and must not fill the log with them. */
     private final RateLimiter lines = RateLimiter.create(1);
@@ -69,12 +74,24 @@ final class Replies {
                 // If the broker rejects the gateway's credentials, that must not sign the user out.
                 boolean isAboutGateway = Status.fromThrowable(cause).getCode() == Status.Code.UNAUTHENTICATED;
                 return new PortalException(
-                        409, isAboutGateway ? "permission_denied" : reason, "request refused; see the gateway log");
+                        409,
+                        isAboutGateway ? "permission_denied" : forUser(reason, cause),
+                        "request refused; see the gateway log");
             }
         }
         if (lines.tryAcquire()) {
             LOG.warn("a request of client={} failed", exchange.client(), failure);
         }
         return new PortalException(500, "internal", "internal error; see the gateway log");
+    }
+
+    /** Tells apart the causes for which the page has a sentence of its own. */
+    private static String forUser(String reason, Throwable cause) {
+        if (reason.equals("bound_host_unavailable") && WAKING.contains(CallFailures.detail(cause, "found"))) {
+            return "machine_starting";
+        }
+        boolean wasSilent = reason.equals("machine_failed")
+                && CallFailures.detail(cause, "reason").startsWith(PowerFailure.NOT_REGISTERED);
+        return wasSilent ? "machine_timed_out" : reason;
     }
 }

@@ -34,6 +34,7 @@ import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
+import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.SaveBackupResponse;
 import io.usher.proto.v1.Session;
@@ -50,6 +51,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,6 +76,9 @@ final class FakeSite implements AutoCloseable {
     final AtomicReference<String> listedResource = new AtomicReference<>("");
     /** The session of every user. */
     final AtomicReference<Session> session = new AtomicReference<>(Session.getDefaultInstance());
+
+    /** Answers each request for a session in place of the assignment. */
+    final AtomicReference<Optional<Supplier<QueueEntry>>> queue = new AtomicReference<>(Optional.empty());
 
     /** Of each token. It is handed out with every read while checks are due. */
     final Map<String, String> credentials = new ConcurrentHashMap<>();
@@ -105,7 +110,8 @@ final class FakeSite implements AutoCloseable {
     FakeSite(String host) throws IOException {
         serveSignIns();
         servePasswords();
-        serveDesktop(host);
+        serveDesktop();
+        serveAssignments(host);
         serve(
                 SiteServiceGrpc.getGetBrandingMethod(),
                 request -> GetBrandingResponse.newBuilder()
@@ -190,7 +196,7 @@ final class FakeSite implements AutoCloseable {
         });
     }
 
-    private void serveDesktop(String host) {
+    private void serveDesktop() {
         serve(
                 SessionServiceGrpc.getListSessionsMethod(),
                 request -> ListSessionsResponse.newBuilder()
@@ -207,8 +213,25 @@ final class FakeSite implements AutoCloseable {
                     .addResources(UserResource.newBuilder().setResource("resources/office"))
                     .build();
         });
+        serve(LogonServiceGrpc.getPrepareLogonMethod(), request -> {
+            logons.add(request);
+            return PrepareLogonResponse.newBuilder()
+                    .setAccount("alice")
+                    .setCertificateSha256(ByteString.copyFrom(certificate.get()))
+                    .setOneTimePassword(oneTimePassword.get())
+                    .build();
+        });
+    }
+
+    private void serveAssignments(String host) {
         serve(SessionServiceGrpc.getAssignSessionMethod(), request -> {
             assignments.add(request);
+            Optional<QueueEntry> entry = Objects.requireNonNull(queue.get()).map(Supplier::get);
+            if (entry.isPresent()) {
+                return AssignSessionResponse.newBuilder()
+                        .setQueueEntry(entry.get())
+                        .build();
+            }
             return AssignSessionResponse.newBuilder()
                     .setAssignment(Assignment.newBuilder()
                             .setSession("sessions/s-1-0")
@@ -221,14 +244,6 @@ final class FakeSite implements AutoCloseable {
                                     .set("loadbalanceinfo", TICKET)
                                     .text())
                             .setTicket(TICKET))
-                    .build();
-        });
-        serve(LogonServiceGrpc.getPrepareLogonMethod(), request -> {
-            logons.add(request);
-            return PrepareLogonResponse.newBuilder()
-                    .setAccount("alice")
-                    .setCertificateSha256(ByteString.copyFrom(certificate.get()))
-                    .setOneTimePassword(oneTimePassword.get())
                     .build();
         });
     }

@@ -2,17 +2,25 @@ package io.usher.node.gateway.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Any;
 import com.google.protobuf.TextFormat;
+import com.google.rpc.Code;
+import com.google.rpc.ErrorInfo;
+import com.google.rpc.Status;
+import io.grpc.protobuf.StatusProto;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.Session;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -108,6 +116,52 @@ class LaunchRoutesTest {
                         .put("started", true)
                         .put("running", JsonArray.of("editor"))
                         .put("failedFence", seat.getString("fence")));
+    }
+
+    @AfterEach
+    void emptyTheQueue() {
+        portal.site.queue.set(Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hosts/h1, '', starting", "'', hosts/h1, failed", "'', '', ''"})
+    void aWaitingPageLearnsAboutTheMachineButNotItsName(String starting, String failed, String shown) throws Exception {
+        QueueEntry entry = QueueEntry.newBuilder()
+                .setName("queueEntries/q-1-0")
+                .setStartingHost(starting)
+                .setFailedHost(failed)
+                .build();
+        portal.site.queue.set(Optional.of(() -> entry));
+
+        JsonObject answer = call("launch", JsonObject.of("resource", "office"));
+
+        assertThat(answer.getString("machine")).isEqualTo(shown);
+        assertThat(answer.encode()).doesNotContain("hosts/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BOUND_HOST_UNAVAILABLE, found, OFF, machine_starting",
+        "BOUND_HOST_UNAVAILABLE, found, DISABLED, bound_host_unavailable",
+        "MACHINE_FAILED, reason, the host did not register within 300 s, machine_timed_out",
+        "MACHINE_FAILED, reason, driver kvm failed, machine_failed"
+    })
+    void anOwnerLearnsWhyTheMachineIsNotReady(String reason, String key, String value, String code) throws Exception {
+        Status refusal = Status.newBuilder()
+                .setCode(Code.FAILED_PRECONDITION_VALUE)
+                .addDetails(Any.pack(ErrorInfo.newBuilder()
+                        .setReason(reason)
+                        .putMetadata(key, value)
+                        .build()))
+                .build();
+        portal.site.queue.set(Optional.of(() -> {
+            throw StatusProto.toStatusRuntimeException(refusal);
+        }));
+
+        String answer = portal.send(portal.post("/api/launch", cookie, JsonObject.of("resource", "office")))
+                .body();
+
+        assertThat(new JsonObject(answer).getString("code")).isEqualTo(code);
     }
 
     private void setSession(String text) throws TextFormat.ParseException {

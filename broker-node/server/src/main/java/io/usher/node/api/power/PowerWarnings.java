@@ -56,12 +56,11 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
     public List<String> with(List<BrokerStatus> brokers) {
         Stream<String> missing = brokers.stream()
                 .filter(broker -> broker.getError().isEmpty())
-                .flatMap(
-                        broker -> drivers.stream()
-                                .filter(driver -> !broker.getPowerDriversList().contains(driver))
-                                .map(
-                                        driver -> "broker " + broker.getBroker() + " lacks the power driver " + driver
-                                                + ", which hosts use; add it to power.drivers in its configuration file and restart it"));
+                .flatMap(broker -> drivers.stream()
+                        .filter(driver -> !broker.getPowerDriversList().contains(driver))
+                        .map(driver -> "broker " + broker.getBroker() + " lacks the power driver " + driver
+                                + ", which hosts use; add it to power.drivers in its"
+                                + " configuration file and restart it"));
         return Stream.concat(failures.stream(), missing).toList();
     }
 }

@@ -146,6 +146,7 @@ export const WORDS = {
     "MEASURE_SEATS": "Seats in use (%)",
     "MEASURE_SESSIONS": "Sessions",
     "MEASURE_LOST_HOSTS": "Lost hosts",
+    "MEASURE_FAILED_HOSTS": "Hosts that failed to start or stop",
     "MEASURE_STOPPED_SCHEDULES": "Abandoned schedules",
     "MEASURE_DOWN_GATEWAYS": "Gateways down",
     "MEASURE_EXPIRING_GATEWAYS": "Gateways with an expiring certificate"

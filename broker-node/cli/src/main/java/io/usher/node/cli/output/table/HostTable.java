@@ -43,9 +43,7 @@ public final class HostTable {
                         Column.wide("FAILED-LOGONS", host -> Integer.toString(host.getFailedLogons())),
                         Column.wide("OWN-WEIGHT", host -> host.getWeight() == 0 ? "" : "" + host.getWeight()),
                         Column.wide("OWN-MAX", host -> host.getMaxSessions() == 0 ? "" : "" + host.getMaxSessions()),
-                        Column.wide(
-                                "OWN-PENDING-LIMIT",
-                                host -> Wording.limit(host.hasPendingLogonLimit(), host.getPendingLogonLimit())),
+                        Column.wide("OWN-PENDING-LIMIT", HostTable::pendingLimit),
                         Column.wide("INCARNATION", Host::getIncarnation),
                         Column.wide("LABELS", host -> LabelText.of(host.getLabelsList())),
                         Column.wide("ROUTES", host -> RouteText.of(host.getRoutesList())),
@@ -63,6 +61,10 @@ public final class HostTable {
                                 "POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
                         Column.wide("ETAG", Host::getEtag),
                         Column.wide("DESCRIPTION", Host::getDescription)));
+    }
+
+    private static String pendingLimit(Host host) {
+        return Wording.limit(host.hasPendingLogonLimit(), host.getPendingLogonLimit());
     }
 
     private static Timestamp since(Host host) {
