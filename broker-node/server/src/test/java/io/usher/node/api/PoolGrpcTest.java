@@ -137,6 +137,7 @@ class PoolGrpcTest {
                 .setBindingUnused(Duration.newBuilder().setSeconds(3_600))
                 .mergeFrom(power())
                 .build();
+        api.broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
         api.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
 
         pools.create("office", wanted);
