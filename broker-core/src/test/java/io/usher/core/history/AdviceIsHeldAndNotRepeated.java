@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.event.Event.ScalingAdvised;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.AutoscalePolicy;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
@@ -33,7 +34,11 @@ final class AdviceIsHeldAndNotRepeated implements Invariant {
                     scaling(t.before(), advice.pool()).filter(scaling -> scaling.direction() == advice.direction());
             known.ifPresent(scaling -> assertThat(scaling.advisedHosts()).isNotEqualTo(advice.wantedHosts()));
             boolean within = advice.openHosts() >= policy.minHosts() && advice.openHosts() <= policy.maxHosts();
-            if (within) {
+            boolean isForWaitingUsers = t.view().featureLevel().covers(FeatureLevel.POWER)
+                    && advice.direction() == ScalingDirection.UP
+                    && !t.view().queueOf(advice.pool()).isEmpty()
+                    && advice.workloadPercent() >= 100;
+            if (within && !isForWaitingUsers) {
                 LogTime since = known.map(PoolScaling::since).orElse(t.outcome().time());
                 assertThat(since.plus(policy.holdTime()))
                         .isLessThanOrEqualTo(t.outcome().time());

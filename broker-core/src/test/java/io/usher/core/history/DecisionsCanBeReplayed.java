@@ -58,7 +58,7 @@ final class DecisionsCanBeReplayed implements Invariant {
         if (decision.method().isEmpty() && !decision.candidates().isEmpty()) {
             return isPlaceable(decision.candidates().get(0).verdict())
                     ? List.of(DecisionRule.DEDICATED)
-                    : List.of(DecisionRule.BOUND_HOST_UNAVAILABLE);
+                    : List.of(DecisionRule.BOUND_HOST_UNAVAILABLE, DecisionRule.QUEUED);
         }
         if (decision.method().isEmpty()) {
             assertThat(decision.limits()).anyMatch(finding -> finding.policy().refuses());

@@ -3,10 +3,10 @@ package io.usher.core.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.ControlHostLogons;
+import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
@@ -18,6 +18,7 @@ final class EnoughHostsStayOpen implements Invariant {
     @Override
     public void check(Transition t) {
         boolean controls = t.step().command() instanceof UpdateHost
+                || t.step().command() instanceof ControlHostPower
                 || (t.step().command() instanceof ControlHostLogons host && !host.belowMinimum())
                 || (t.step().command() instanceof ControlPoolLogons pool && !pool.belowMinimum());
         if (!controls) {
@@ -41,6 +42,6 @@ final class EnoughHostsStayOpen implements Invariant {
     }
 
     private static boolean isOpen(Host host) {
-        return host.status().state() == HostState.UP && host.settings().logonControl() == LogonControl.ENABLED;
+        return host.isReady() && host.settings().logonControl() == LogonControl.ENABLED;
     }
 }

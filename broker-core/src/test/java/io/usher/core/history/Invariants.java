@@ -35,6 +35,7 @@ final class Invariants {
                 new BoundHostsAreOnesOwn(),
                 new RequiredLabelsAreMet(),
                 new OnlyOpenHostsAreGranted(),
+                new OnlyEmptyHostsAreStopped(),
                 new OutstandingTicketsKeepTheSession(),
                 new TicketsFitTheSession(),
                 new TicketsAreUsedOnce(),

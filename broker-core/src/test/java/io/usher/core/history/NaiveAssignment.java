@@ -10,6 +10,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.HostPower;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.resource.ResourceState;
@@ -107,6 +108,12 @@ final class NaiveAssignment {
         if (isLockedIn(image, session)) {
             return new Refused(RefusalReason.HOST_DISABLED);
         }
+        if (Transition.host(image, session.host())
+                .flatMap(Host::power)
+                .filter(HostPower::mayGoOff)
+                .isPresent()) {
+            return new Refused(RefusalReason.HOST_POWER_BUSY);
+        }
         if (isForNobody(image, command) && isAwaited(session, now)) {
             return new Refused(RefusalReason.USER_ON_THE_WAY);
         }
@@ -144,7 +151,7 @@ final class NaiveAssignment {
         if (own.isPresent()) {
             return limits.userIsKeptFrom(own.get().pool())
                     ? new Refused(RefusalReason.USER_LIMIT_REACHED)
-                    : atOwn(image, own.get().host(), resource, user);
+                    : atOwnOrWaking(image, own.get().host(), resource, command);
         }
         List<PoolId> open = resource.settings().pools().stream()
                 .filter(pool -> !limits.userIsKeptFrom(pool))
@@ -166,12 +173,27 @@ final class NaiveAssignment {
         if (open.isEmpty()) {
             return new Refused(RefusalReason.USER_LIMIT_REACHED);
         }
-        if (command.mayWait().isEmpty()) {
-            return new Refused(RefusalReason.NO_SEAT);
-        }
+        return command.mayWait().isEmpty() ? new Refused(RefusalReason.NO_SEAT) : waiting(image, command);
+    }
+
+    private static Expected atOwnOrWaking(StateImage image, HostId id, Resource resource, AssignSession command) {
+        boolean mayWake = Transition.host(image, id)
+                .filter(host -> host.power().isPresent() && host.settings().logonControl() == LogonControl.ENABLED)
+                .filter(host -> host.settings()
+                        .labels()
+                        .containsAll(resource.settings().labels().requiredLabels()))
+                .filter(host ->
+                        !host.isReady() || NaivePlacement.ofOwner(image, host, command.user()) == Verdict.NOT_RESET)
+                .isPresent();
+        return mayWake && command.mayWait().isPresent()
+                ? waiting(image, command)
+                : atOwn(image, id, resource, command.user());
+    }
+
+    private static Expected waiting(StateImage image, AssignSession command) {
         return NaiveQueue.isFull(image, command)
                 ? new Refused(RefusalReason.QUEUE_FULL)
-                : new Waiting(command.mayWait().get());
+                : new Waiting(command.mayWait().orElseThrow());
     }
 
     /** Begun ahead, and not awaited either; what such a session may not do has a rule since the second level. */

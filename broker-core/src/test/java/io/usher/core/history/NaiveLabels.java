@@ -80,7 +80,7 @@ final class NaiveLabels {
 
     /** In a pool that goes round, the score is the place among those that are left. */
     private static List<Found> numbered(StateImage image, PoolId pool, List<Found> hosts) {
-        if (Recount.pool(image, pool).settings().method() != BalancingMethod.ROUND_ROBIN) {
+        if (Recount.pool(image, pool).settings().methodInEffect() != BalancingMethod.ROUND_ROBIN) {
             return hosts;
         }
         List<Found> numbered = new ArrayList<>();

@@ -15,6 +15,9 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
@@ -56,7 +59,7 @@ final class NaivePlacement {
         }
         List<Found> ordered = new ArrayList<>();
         for (List<Found> placeable : List.of(eligible, demoted)) {
-            if (pool.settings().method() == BalancingMethod.ROUND_ROBIN) {
+            if (pool.settings().methodInEffect() == BalancingMethod.ROUND_ROBIN) {
                 inTurn(placeable, cursor(image, id), ordered);
             } else {
                 ordered.addAll(lowestFirst(placeable));
@@ -81,7 +84,7 @@ final class NaivePlacement {
     }
 
     private static Optional<Verdict> closed(Host host) {
-        if (host.status().state() == HostState.LOST) {
+        if (host.status().state() == HostState.LOST && host.powerState() == PowerState.ON) {
             return Optional.of(Verdict.LOST);
         }
         if (host.settings().logonControl() == LogonControl.DISABLED) {
@@ -109,6 +112,15 @@ final class NaivePlacement {
 
     /** What is left to say of a host that is open and, where hosts have owners, one's own. */
     private static Verdict verdictOfOwn(StateImage image, Host host) {
+        if (host.powerState() != PowerState.ON) {
+            return host.powerState() == PowerState.FAILED
+                    ? Verdict.POWER_FAILED
+                    : Verdict.valueOf(host.powerState().name());
+        }
+        if (Recount.pool(image, host.pool()).settings().powerPolicy().resetAfterLogOff()
+                && !host.power().map(HostPower::use).equals(Optional.of(MachineUse.CLEAN))) {
+            return Verdict.NOT_RESET;
+        }
         if (Recount.taken(image, host.id()) >= Recount.seats(image, host)) {
             return Verdict.FULL;
         }
@@ -121,7 +133,7 @@ final class NaivePlacement {
 
     private static long score(StateImage image, Host host, PoolSettings settings) {
         long taken = Recount.taken(image, host.id());
-        return switch (settings.method()) {
+        return switch (settings.methodInEffect()) {
             case RESOURCE_BASED -> ratios(image, host, settings);
             case ROUND_ROBIN -> 0;
             case LEAST_SESSIONS -> 100_000_000L * taken / Recount.weight(image, host);

@@ -6,12 +6,14 @@ import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.event.Event.NotificationChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.notification.Notification;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.model.notification.NotificationRule;
 import io.usher.core.model.notification.NotificationRuleId;
 import io.usher.core.model.pool.DedicationMode;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.state.StateImage;
 import java.time.Duration;
 import java.util.List;
@@ -86,14 +88,28 @@ final class NotificationsAreSentOnce implements Invariant {
                     .count();
         }
         if (condition.measure() == NotificationMeasure.LOST_HOSTS) {
-            return (int) hosts.stream().filter(host -> !host.isUp()).count();
+            return (int) hosts.stream()
+                    .filter(host -> !host.isUp() && host.powerState() == PowerState.ON)
+                    .count();
+        }
+        if (condition.measure() == NotificationMeasure.FAILED_HOSTS) {
+            return (int) hosts.stream()
+                    .filter(host -> host.powerState() == PowerState.FAILED)
+                    .count();
         }
         if (condition.measure() == NotificationMeasure.SESSIONS) {
             return hosts.stream()
                     .mapToInt(host -> Recount.taken(image, host.id()))
                     .sum();
         }
-        List<Host> open = hosts.stream().filter(Host::isOpen).toList();
+        return percentTaken(image, hosts);
+    }
+
+    private static int percentTaken(StateImage image, List<Host> hosts) {
+        List<Host> open = hosts.stream()
+                .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
+                .filter(host -> !host.isLost() && host.powerState() != PowerState.FAILED)
+                .toList();
         int taken = open.stream().mapToInt(host -> taken(image, host)).sum();
         int seats = open.stream()
                 .mapToInt(host -> isDedicated(image, host) ? 1 : Recount.seats(image, host))
