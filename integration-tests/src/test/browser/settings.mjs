@@ -82,6 +82,61 @@ async function aScheduleIsEditedToTakeAHostAtATime(page) {
   await fitsEverywhere(page, "schedules");
 }
 
+async function aPoolGetsPowerSettings(page) {
+  await site.call("PoolService/CreatePool", { poolId: "desks", pool: { dedicated: "DEDICATION_USER" } });
+  await visit(page, "Pools");
+  await button(page, "Power settings of pool desks").click();
+  await page.getByLabel("Start and stop hosts with demand").check();
+  await page.getByLabel("Scheduled minimums").fill("weekdays 8-18 = 1");
+  await dialog(page).getByText("time window must look like").waitFor();
+  // Begins in three days, so that it starts no host during this test.
+  const day = new Date(Date.now() + 3 * 86_400_000).toUTCString().slice(0, 3);
+  await page.getByLabel("Scheduled minimums").fill(`${day} 7:30-18:00 = 1`);
+  await page.getByLabel("Holidays").fill("2027-01-01");
+  await dialog(page).getByText("not needed for 15m will be stopped").waitFor();
+  await fitsEverywhere(page, "power-settings");
+  await confirm(page, "Save");
+  const { pool } = await site.call("PoolService/GetPool", { name: "pools/desks" });
+  assert.deepEqual([pool.autoPower, pool.scheduledMinimums, pool.holidays],
+    [true, [{ window: `${day.toLowerCase()} 07:30-18:00`, hosts: 1 }], ["2027-01-01"]]);
+  await row(page, "desks").getByText("automatic, scheduled").waitFor();
+  await fitsEverywhere(page, "power-pools");
+}
+
+async function aHostThatIsOffIsNoProblem(page) {
+  await site.call("HostService/AddHost",
+    { hostId: "d1", host: { pool: "pools/desks", agentlessAddress: "127.0.0.1:9" } });
+  await page.goto(`${address}#find=hosts/d1`);
+  await button(page, "Set machine of d1").click();
+  await page.getByRole("textbox", { name: "Machine" }).fill("xen:d1");
+  await dialog(page).getByText("has no power driver 'xen' (it has lab)").waitFor();
+  await page.getByRole("textbox", { name: "Machine" }).fill("lab:d1");
+  await confirm(page, "Save");
+  await button(page, "Stop d1").click();
+  await confirm(page, "Stop");
+  await page.getByText("off, by an administrator").waitFor();
+  await visit(page, "Hosts");
+  await row(page, "d1").getByText("off for").waitFor();
+  await fitsEverywhere(page, "power-hosts");
+  await visit(page, "Overview");
+  await row(page, "desks").getByText("1 host off").waitFor();
+  assert.equal(await page.getByText("Pool desks:").count(), 0);
+  await fitsEverywhere(page, "power-overview");
+}
+
+async function theHelpDeskSeesWhyAMachineDidNotStart(page) {
+  await site.call("ResourceService/CreateResource",
+    { resourceId: "desk", resource: { kind: "KIND_DESKTOP", pools: ["pools/desks"] } });
+  await site.call("BindingService/CreateBinding", { binding: { host: "hosts/d1", pool: "pools/desks", user: "dora" } });
+  await site.call("SessionService/AssignSession", { user: "dora", resource: "resources/desk", maxWait: "60s" });
+  await page.goto(`${address}#find=dora`);
+  await page.getByText(/d1 failed to start at .*status 1/).waitFor();
+  await fitsEverywhere(page, "power-user");
+  await page.locator(".failure").getByRole("link", { name: "d1" }).click();
+  await button(page, "Start d1").waitFor();
+  await fitsEverywhere(page, "power-host");
+}
+
 async function aStoppedGatewayIsRemoved(page) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
   const gateway = {
@@ -150,7 +205,8 @@ await withBrowser(async (browser) => {
   const page = await newPage(browser);
   await page.goto(address);
   for (const story of [
-    aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aStoppedGatewayIsRemoved,
+    aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
+    aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved
   ]) {
     await story(page).catch(async (failure) => {

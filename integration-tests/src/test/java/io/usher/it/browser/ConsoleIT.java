@@ -51,7 +51,8 @@ class ConsoleIT {
 
     @Test
     void aDayOfTheHelpDeskAndTheAdministrator() throws Exception {
-        TestCluster cluster = site.start(aCluster().withBrokers(1).with("http.listen", listen));
+        TestCluster cluster =
+                site.start(aCluster().withBrokers(1).with("http.listen", listen).with("power.drivers", driver()));
         site.keep(AgentProcess.start(cluster, site.folder(), "h", "office", Map.of("simulate.hosts", "3")));
 
         BrowserScript.run(site.folder(), "console.mjs", "http://" + listen + "/");
@@ -61,6 +62,18 @@ class ConsoleIT {
 
         assertThat(digest).matches("\\p{XDigit}{64}\n");
         assertThat(verify(backup)).contains(digest.strip());
+    }
+
+    /** A driver whose machine stops, but does not start. */
+    private String driver() throws IOException {
+        Path script = Files.writeString(site.folder().resolve("driver.sh"), """
+                case $1 in
+                  state) if [ -e "$0.off" ]; then echo off; else echo on; fi ;;
+                  stop) touch "$0.off" ;;
+                  *) exit 1 ;;
+                esac
+                """);
+        return "[{name: lab, script: [/bin/sh, '" + script + "']}]";
     }
 
     private String verify(Path backup) throws IOException {

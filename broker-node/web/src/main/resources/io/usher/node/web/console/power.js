@@ -8,7 +8,9 @@ import { clock, id, plain, span, word } from "./words.js";
 
 /** @typedef {{ action: string, reason: string, failureTime: number, count: number }} Failure */
 /** @typedef {{ state: string, stateTime: number, cause: string, failure: Failure, idleTime: number | null }} Power */
-/** @typedef {{ name: string, etag: string, state: string, machine: string, power: Power, sessionCount: number }} Host */
+/**
+ * @typedef {{ name: string, etag: string, state: string, machine: string, power: Power, sessionCount: number }} Host
+ */
 /** @typedef {{ host: string, verdict: string }} Candidate */
 
 const MAX_FAILED_HOSTS = 3;
