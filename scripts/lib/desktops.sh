@@ -15,6 +15,8 @@ DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser
 DESKTOP_TEST_TOOLS+=(xfce4-session xfwm4 xfdesktop xfce4-panel dbus-launch)
 # For files in a tab, and the second browser.
 DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
+# The machines that power drivers switch on and off, and the way to them.
+DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd virsh qemu-system-x86_64 qemu-img sshd)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {

@@ -70,6 +70,12 @@ package_of() {
     xsetroot) echo x11-xserver-utils ;;
     xmessage | xprop) echo x11-utils ;;
     import) echo imagemagick ;;
+    systemd-nspawn) echo systemd-container ;;
+    libvirtd) echo libvirt-daemon ;;
+    virsh) echo libvirt-clients ;;
+    qemu-system-x86_64) echo qemu-system-x86 ;;
+    qemu-img) echo qemu-utils ;;
+    sshd) echo openssh-server ;;
     *) echo "$1" ;;
   esac
 }
@@ -191,7 +197,7 @@ install_tools() {
 # start their own. A server that was there before goes on. Uses as_root of its caller.
 install_packages() {
   local policy=/usr/sbin/policy-rc.d status=0 service new_services=()
-  for service in xrdp xrdp-sesman prometheus postgresql nginx slapd smbd nmbd samba-ad-dc; do
+  for service in xrdp xrdp-sesman prometheus postgresql nginx slapd smbd nmbd samba-ad-dc ssh; do
     [[ -e "/lib/systemd/system/$service.service" ]] || new_services+=("$service")
   done
   # In a subshell, so that the policy goes away however the installation ends.

@@ -96,6 +96,7 @@ class FirstDesktopIT {
             spare.type(install + "true");
             changes.aCloneOfTheHostIsKeptOut(spare);
             changes.backUp(m1, spare);
+            new PowerStory(lab, List.of(m1, m2, m3), h1, new Hypervisor(spare)).tell(line(created, PORTAL));
 
             outlivesTheFirstMachine(lab, line(created, PORTAL), line(joined, PORTAL));
             changes.reconnect();

@@ -34,15 +34,7 @@ record MachineChanges(DesktopLab lab, LabServer host, LabUser user) {
 
     /** Drops the answers from that port, which to the other brokers is the same as a firewall before it. */
     void aPrimaryBehindAFirewallHandsOver(List<LabServer> brokers) {
-        String name = usher("cluster status")
-                .lines()
-                .filter(line -> line.contains(" PRIMARY "))
-                .findFirst()
-                .orElseThrow();
-        LabServer primary = brokers.stream()
-                .filter(broker -> name.startsWith(broker.name() + " "))
-                .findFirst()
-                .orElseThrow();
+        LabServer primary = primary(brokers, usher("cluster status"));
         LabServer other = brokers.get(brokers.indexOf(primary) == 0 ? 1 : 0);
 
         primary.type("ip rule add" + DROP_PEER_TRAFFIC);
@@ -50,6 +42,18 @@ record MachineChanges(DesktopLab lab, LabServer host, LabUser user) {
         // A secondary forwards changes to that port, so this one needs another primary.
         other.type("usher pool create behind-a-firewall --timeout 90s");
         primary.type("ip rule delete" + DROP_PEER_TRAFFIC);
+    }
+
+    /** @param status the output of {@code usher cluster status} */
+    static LabServer primary(List<LabServer> brokers, String status) {
+        String name = status.lines()
+                .filter(line -> line.contains(" PRIMARY "))
+                .findFirst()
+                .orElseThrow();
+        return brokers.stream()
+                .filter(broker -> name.startsWith(broker.name() + " "))
+                .findFirst()
+                .orElseThrow();
     }
 
     void theHostGetsANewAddress(String address) throws Exception {
