@@ -153,6 +153,7 @@ class CompletenessTest {
             "explain s-1-0",
             "decision list",
             "what-if --lose h1",
+            "what-if --week office --users 10",
             "replay --from 1",
             "backup save /tmp/usher-completeness-test.backup",
             "watch sessions",

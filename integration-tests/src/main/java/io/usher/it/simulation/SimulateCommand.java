@@ -26,6 +26,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final int MIN_HOSTS = 200;
     private static final int MAX_HOSTS = 20_000;
     private static final int MAX_SEEDS = 1_000;
+    private static final int WEEK_SEEDS = 9;
 
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -38,6 +39,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(names = "--seeds", description = "How many pools of 200 hosts of each kind, 1 to 1000.")
     private Optional<Integer> seeds = Optional.empty();
+
+    @Option(names = "--week", description = "Instead of storms, simulate what power management saves in a week.")
+    private boolean week;
 
     @Option(names = "--out", required = true, description = "Folder for the results and the chart.")
     private Path out = Path.of("");
@@ -52,6 +56,12 @@ public final class SimulateCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         hosts.ifPresent(number -> requireRange("--hosts", number, MIN_HOSTS, MAX_HOSTS));
         seeds.ifPresent(number -> requireRange("--seeds", number, 1, MAX_SEEDS));
+        if (week) {
+            String table = WeekReport.table(seeds.orElse(quick ? 1 : WEEK_SEEDS));
+            Files.writeString(Files.createDirectories(out).resolve("week.txt"), table);
+            System.out.print(table);
+            return 0;
+        }
         SimulationPlan plan = quick ? SimulationPlan.quick() : SimulationPlan.full();
         plan = hosts.map(plan::withHosts).orElse(plan);
         plan = seeds.map(plan::withSeeds).orElse(plan);

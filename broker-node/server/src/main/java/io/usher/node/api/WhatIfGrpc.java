@@ -1,10 +1,15 @@
 package io.usher.node.api;
 
 import io.grpc.stub.StreamObserver;
+import io.usher.core.command.Refusal;
 import io.usher.core.command.Refusal.Detail;
+import io.usher.core.command.RefusalReason;
 import io.usher.core.forecast.Forecast;
 import io.usher.core.forecast.ForecastResult;
 import io.usher.core.forecast.Question;
+import io.usher.core.forecast.WeekForecast;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.node.api.access.ClientAddress;
@@ -14,12 +19,13 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.mapping.DecisionMapping;
 import io.usher.node.api.mapping.SessionMapping;
 import io.usher.node.api.mapping.WhatIfMapping;
-import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.ForecastRequest;
 import io.usher.proto.v1.ForecastResponse;
 import io.usher.proto.v1.ForecastResponse.GrantCount;
 import io.usher.proto.v1.ForecastResponse.RefusalCount;
+import io.usher.proto.v1.ForecastWeekRequest;
+import io.usher.proto.v1.ForecastWeekResponse;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Serves what-if questions over gRPC. A forecast needs a copy of the state and time to simulate it, so it runs on a
@@ -57,11 +64,30 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
         calls.answer(observer, call -> {
             Question question = WhatIfMapping.toQuestion(request, ClientAddress.current());
             return call.read(request.getConsistency(), WhatIfGrpc::copy)
-                    .thenCompose(copied -> foresee(copied, question)
+                    .thenCompose(copied -> later(() -> possible(Forecast.of(copied.value(), question)))
                             .thenApply(foreseen -> toProto(foreseen)
                                     .setHeader(call.header(copied))
                                     .build()));
         });
+    }
+
+    @Override
+    public void forecastWeek(ForecastWeekRequest request, StreamObserver<ForecastWeekResponse> observer) {
+        calls.answer(observer, call -> {
+            PoolId id = WhatIfMapping.pool(request);
+            return call.read(request.getConsistency(), view -> WhatIfMapping.toQuestion(request, pool(view, id), view))
+                    .thenCompose(question -> later(() -> WeekForecast.of(question.value()))
+                            .thenApply(results -> ForecastWeekResponse.newBuilder()
+                                    .setHeader(call.header(question))
+                                    .addAllResults(results.stream()
+                                            .map(WhatIfMapping::toProto)
+                                            .toList())
+                                    .build()));
+        });
+    }
+
+    private static Pool pool(BrokerView view, PoolId id) {
+        return view.pool(id).orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.POOL_NOT_FOUND, "pool", id)));
     }
 
     private static StateImage copy(BrokerView view) {
@@ -69,10 +95,9 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
         return view.image();
     }
 
-    private CompletionStage<ForecastResult> foresee(ReadResult<StateImage> copied, Question question) {
+    private <T> CompletionStage<T> later(Supplier<T> simulation) {
         try {
-            return CompletableFuture.supplyAsync(() -> Forecast.of(copied.value(), question), thread)
-                    .thenApply(WhatIfGrpc::possible);
+            return CompletableFuture.supplyAsync(simulation, thread);
         } catch (RejectedExecutionException e) {
             throw ApiException.of(
                     ErrorReason.ERROR_REASON_OVERLOADED, new Detail("detail", MAX_WAITING + " forecasts wait"));

@@ -74,6 +74,7 @@ class ValidateOnlyTest {
             Map.entry("FollowRotation", "it reports what is so"),
             Map.entry("SaveBackup", "it changes nothing"),
             Map.entry("Forecast", "it changes nothing"),
+            Map.entry("ForecastWeek", "it changes nothing"),
             Map.entry("Replay", "it changes nothing"),
             Map.entry("CreateSignIn", "it changes no setting, and is over after a day"),
             Map.entry("CreateAcmeChallenge", "it changes no setting, and is over after two minutes"),

@@ -9,16 +9,20 @@ import io.usher.node.cli.option.UserConverter;
 import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.ForecastText;
+import io.usher.node.cli.output.table.WeekText;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.BalancingMethod;
 import io.usher.proto.v1.ForecastRequest;
 import io.usher.proto.v1.ForecastResponse;
+import io.usher.proto.v1.ForecastWeekRequest;
+import io.usher.proto.v1.ForecastWeekResponse;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Supposition;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,13 +34,14 @@ import picocli.CommandLine.ParameterException;
         description = {
             "Simulate changes and logons on a copy of the site. Nothing is changed.",
             "The order is: method changes, drained hosts, disabled hosts, lost hosts, logons. No time passes in the"
-                    + " simulation, and hosts report no new load."
+                    + " simulation, and hosts report no new load. --week is a simulation of its own."
         },
         footer = {
             "  usher what-if --user alice --resource desktop",
             "  usher what-if --lose h1,h2 --users-return",
             "  usher what-if --drain h1 --resource desktop --logons 500",
-            "  usher what-if --method office=depth-first --resource desktop --logons 500"
+            "  usher what-if --method office=depth-first --resource desktop --logons 500",
+            "  usher what-if --week office --users 400"
         })
 public final class WhatIfCommand extends ReadCommand {
 
@@ -102,11 +107,34 @@ public final class WhatIfCommand extends ReadCommand {
     @Mixin
     private ClientOptions client;
 
+    @Mixin
+    private WeekOptions week;
+
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
+        Optional<ForecastWeekRequest.Builder> weekRequest = week.request(spec().commandLine());
+        if (weekRequest.isPresent()) {
+            return simulateWeek(weekRequest.get().setConsistency(consistency()).build(), broker, printer);
+        }
         ForecastResponse response = broker.call(WhatIfServiceGrpc.getForecastMethod(), request());
         if (printer.isForPeople()) {
             ForecastText.print(response, printer);
+        } else {
+            printer.message(response);
+        }
+        return ExitCode.DONE;
+    }
+
+    private ExitCode simulateWeek(ForecastWeekRequest request, BrokerClient broker, Printer printer) {
+        if (resource.isPresent()
+                || !methods.isEmpty()
+                || !Stream.of(drained, disabled, lost).allMatch(List::isEmpty)) {
+            throw new ParameterException(
+                    spec().commandLine(), "--week cannot be combined with other changes or logons");
+        }
+        ForecastWeekResponse response = broker.call(WhatIfServiceGrpc.getForecastWeekMethod(), request);
+        if (printer.isForPeople()) {
+            WeekText.print(response, printer);
         } else {
             printer.message(response);
         }

@@ -227,7 +227,7 @@ public final class AccessTable {
 
     private static void questions() {
         rows(DecisionServiceGrpc.SERVICE_NAME, READERS, "ExplainDecision", "ListDecisions");
-        rows(WhatIfServiceGrpc.SERVICE_NAME, READERS, "Forecast");
+        rows(WhatIfServiceGrpc.SERVICE_NAME, READERS, "Forecast", "ForecastWeek");
         rows(ReplayServiceGrpc.SERVICE_NAME, READERS, "Replay");
     }
 

@@ -3,13 +3,21 @@ package io.usher.node.api.mapping;
 import io.usher.core.command.AssignSession;
 import io.usher.core.forecast.HostForecast;
 import io.usher.core.forecast.Logons;
+import io.usher.core.forecast.OfficeWeek;
 import io.usher.core.forecast.Question;
 import io.usher.core.forecast.Supposition;
+import io.usher.core.forecast.WeekQuestion;
+import io.usher.core.forecast.WeekResult;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.proto.v1.ForecastRequest;
 import io.usher.proto.v1.ForecastResponse;
+import io.usher.proto.v1.ForecastWeekRequest;
+import io.usher.proto.v1.ForecastWeekResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +25,8 @@ import java.util.function.Supplier;
 
 /** Maps what-if questions, and the hosts in their answers. */
 public final class WhatIfMapping {
+
+    private static final int DEFAULT_BOOT_MINUTES = 2;
 
     private WhatIfMapping() {}
 
@@ -79,6 +89,35 @@ public final class WhatIfMapping {
         int count = request.getLogonCount() == 0 ? 1 : request.getLogonCount();
         Supplier<Logons> logons = checks.check("logon_count", () -> new Logons(example, count));
         return checks.passed() ? Optional.of(logons.get()) : Optional.empty();
+    }
+
+    /** Reads the pool of a simulated week; throws {@link InvalidFieldsException}. */
+    public static PoolId pool(ForecastWeekRequest request) {
+        FieldChecks checks = new FieldChecks();
+        return checks.result(checks.check("pool", () -> Names.pool(request.getPool())));
+    }
+
+    /** Reads a question about a week in a pool; throws {@link InvalidFieldsException}. */
+    public static WeekQuestion toQuestion(ForecastWeekRequest request, Pool pool, BrokerView view) {
+        FieldChecks checks = new FieldChecks();
+        OfficeWeek week = checks.required("users", () -> new OfficeWeek(request.getUsers(), 0));
+        List<Integer> seats = view.hostsOf(pool.id()).stream()
+                .map(host -> view.policyOf(host).maxSessions().value())
+                .toList();
+        int boot = request.getBootMinutes() == 0 ? DEFAULT_BOOT_MINUTES : request.getBootMinutes();
+        return checks.required("pool", () -> new WeekQuestion(pool.settings(), seats, week, boot));
+    }
+
+    /** Returns a simulated week with one strategy. */
+    public static ForecastWeekResponse.Result toProto(WeekResult result) {
+        return ForecastWeekResponse.Result.newBuilder()
+                .setStrategy(ForecastWeekResponse.Strategy.valueOf("STRATEGY_" + result.strategy()))
+                .setHostMinutes(Math.toIntExact(result.hostMinutes()))
+                .setLogons(result.logons())
+                .setWaited(result.waited())
+                .setLongestWaitMinutes(result.longestWaitMinutes())
+                .setTurnedAway(result.turnedAway())
+                .build();
     }
 
     /** Returns one host before and after. */

@@ -1,0 +1,158 @@
+package io.usher.core.forecast;
+
+import io.usher.core.Broker;
+import io.usher.core.Outcome;
+import io.usher.core.command.Answer.Granted;
+import io.usher.core.command.Command;
+import io.usher.core.command.CommandContext;
+import io.usher.core.command.CreatePool;
+import io.usher.core.command.CreateResource;
+import io.usher.core.command.FoundSite;
+import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.RedeemTicket;
+import io.usher.core.command.Refusal;
+import io.usher.core.command.RegisterHost;
+import io.usher.core.command.ReportInventory;
+import io.usher.core.command.ReportPower;
+import io.usher.core.command.ReviewPower;
+import io.usher.core.command.UpdateHost;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.Machine;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.resource.ResourceId;
+import io.usher.core.model.resource.ResourceKind;
+import io.usher.core.model.resource.ResourceSettings;
+import io.usher.core.model.resource.ResourceState;
+import io.usher.core.state.BrokerView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A site of one pool, with the agents and the driver of its machines. Time passes in whole minutes. */
+final class SimulatedPool {
+
+    static final PoolId POOL = new PoolId("pool");
+    static final ResourceId DESKTOP = new ResourceId("desktop");
+
+    /** 1970-01-05. */
+    private static final Duration FIRST_MONDAY = Duration.ofDays(4);
+
+    private final Broker broker = Broker.empty();
+    private final int bootMinutes;
+    /** The machines that run, with the minute at which each has booted. */
+    private final SortedMap<HostId, Integer> running = new TreeMap<>();
+
+    private int minute;
+
+    /** Begins on Monday at 00:00, with all hosts up. */
+    SimulatedPool(PoolSettings settings, List<Integer> seats, int bootMinutes) {
+        this.bootMinutes = bootMinutes;
+        require(new FoundSite(new SiteId("site"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
+        require(new CreatePool(POOL, "", settings));
+        require(new CreateResource(
+                DESKTOP, ResourceKind.DESKTOP, new ResourceSettings("", ResourceState.ENABLED, "", List.of(POOL), "")));
+        for (int number = 0; number < seats.size(); number++) {
+            HostId id = new HostId("h" + number);
+            HostSettings own =
+                    new HostSettings(HostPolicy.INHERITED.withMaxSessions(seats.get(number)), LogonControl.ENABLED, "");
+            register(id);
+            require(new UpdateHost(id, Optional.empty(), own.withMachine(Optional.of(new Machine("driver:" + id)))));
+            running.put(id, -1);
+        }
+    }
+
+    BrokerView view() {
+        return broker.view();
+    }
+
+    int runningMachines() {
+        return running.size();
+    }
+
+    /** Moves to a minute of the week. The hosts whose machines have booted by then register. */
+    void advanceTo(int newMinute) {
+        minute = newMinute;
+        running.forEach((id, booted) -> {
+            if (booted == minute) {
+                register(id);
+            }
+        });
+    }
+
+    /** Does what the primary does about power. The driver never fails, and takes no time to stop a machine. */
+    void reviewPower() {
+        if (apply(new ReviewPower(List.of())).events().isEmpty()) {
+            return;
+        }
+        for (Host host : List.copyOf(view().hosts())) {
+            host.power()
+                    .ifPresent(power ->
+                            power.dueAction(now()).ifPresent(action -> carryOut(host.id(), power.order(), action)));
+        }
+    }
+
+    private void carryOut(HostId host, LogPosition order, PowerAction action) {
+        if (action == PowerAction.START) {
+            running.put(host, minute + bootMinutes);
+        } else {
+            require(new PermitPowerCall(host, order, Duration.ofMinutes(1)));
+            running.remove(host);
+        }
+        require(new ReportPower(host, order, Optional.empty()));
+    }
+
+    void logOn(Granted grant) {
+        require(new RedeemTicket(
+                grant.host(), grant.incarnation(), nextEpoch(grant.host()), grant.session(), grant.fence(), false));
+    }
+
+    /** Reports the sessions of a host, which ends all others. */
+    void report(HostId id, Collection<Granted> sessions) {
+        List<InventoryEntry> entries = sessions.stream()
+                .map(grant -> new InventoryEntry(
+                        grant.session().toString(), Optional.of(grant.session()), grant.user(), ObservedState.ACTIVE))
+                .toList();
+        require(new ReportInventory(
+                id, view().host(id).orElseThrow().incarnation(), nextEpoch(id), view().applied(), entries));
+    }
+
+    private long nextEpoch(HostId id) {
+        return view().host(id).orElseThrow().status().epoch() + 1;
+    }
+
+    private void register(HostId id) {
+        require(new RegisterHost(id, POOL, "boot-" + minute, id + ":3389", HostSettings.DEFAULTS));
+        report(id, List.of());
+    }
+
+    private void require(Command command) {
+        if (apply(command).reply() instanceof Refusal refusal) {
+            throw new IllegalStateException("the simulated site refused " + command + ": " + refusal);
+        }
+    }
+
+    Outcome apply(Command command) {
+        LogPosition next = new LogPosition(view().applied().index() + 1, 0);
+        return broker.apply(new CommandContext(next, now(), Optional.empty()), command);
+    }
+
+    private LogTime now() {
+        return LogTime.ZERO.plus(FIRST_MONDAY.plusMinutes(minute));
+    }
+}
