@@ -1,6 +1,5 @@
 // What the console makes of a broker's answers. ConsoleAnswersTest runs this with Node, beside the console's scripts.
 import assert from "node:assert/strict";
-import * as audit from "./audit.js";
 import { explained } from "./decision.js";
 import { groupsOf } from "./publish.js";
 import { find } from "./search.js";
@@ -20,9 +19,6 @@ for (const [name, value] of Object.entries(BROWSER)) {
 
 // The users 4711-12, s-1-2 and 0042-12 have a session each, and there is the decision 41-0.
 function answer(method, { name, user, host, ...request }) {
-  if (method === "ListAuditEntries") {
-    return new Response(JSON.stringify(auditPage(request)));
-  }
   if (method === "ListResources") {
     const first = Number(request.pageToken);
     const resources = Array.from({ length: Math.min(28, 446 - first) }, (_, n) => ({ name: `resources/r${first + n}` }));
@@ -45,21 +41,6 @@ function answer(method, { name, user, host, ...request }) {
   const code = name.includes("/0") ? "invalid_argument" : "not_found";
   return new Response(JSON.stringify({ code, message: name }), { status: code === "not_found" ? 404 : 400 });
 }
-
-// 2,500 changes, all of last month.
-const changes = Array.from({ length: 2500 }, (unused, index) => ({ position: `${index + 1}-0` }));
-
-function auditPage({ startTime, afterRevision = 0, pageToken, pageSize }) {
-  const from = Date.parse(startTime) > Date.now() - 30 * 86_400_000 ? changes.length : +pageToken || afterRevision;
-  const to = from + pageSize;
-  return { entries: changes.slice(from, to), nextPageToken: to < changes.length ? `${to}` : "" };
-}
-
-const ends = (entries) => [entries.length, entries[0].position, entries.at(-1).position];
-const newest = await audit.read();
-assert.deepEqual(ends(newest), [50, "2500-0", "2451-0"], "the newest changes, however old they are");
-changes.push({ position: "2501-0" });
-assert.deepEqual(ends(await audit.read({}, {}, newest)), [50, "2501-0", "2452-0"], "and what has come since");
 
 const hours = Array.from({ length: 400 }, (unused, hour) => hour);
 assert.deepEqual(weeks(hours).map((week) => [week[0], week.at(-1)]), [[232, 399], [64, 231], [0, 63]]);

@@ -52,6 +52,7 @@ class ModuleArchitectureTest {
                     "notice",
                     "offline",
                     "peer",
+                    "power",
                     "primary",
                     "replication"))
             .layer("agent")

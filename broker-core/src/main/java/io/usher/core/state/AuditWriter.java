@@ -236,20 +236,7 @@ public final class AuditWriter {
             String owner = binding.map(known -> RecordText.text(known.owner())).orElse("");
             add("hosts/" + e.host(), "owner", owner, "");
         } else if (event instanceof Event.HostChanged e) {
-            // Reports of the host are not changes by a person.
-            differ(
-                    "hosts/" + e.host().id(),
-                    before.host(e.host().id()).map(Host::settings),
-                    Optional.of(e.host().settings()));
-            if (e.change() == HostChange.POWER_CHANGED) {
-                String was =
-                        before.host(e.host().id()).orElseThrow().powerState().name();
-                add(
-                        "hosts/" + e.host().id(),
-                        "power",
-                        was,
-                        e.host().powerState().name());
-            }
+            take(e.host(), e.change());
         } else if (event instanceof Event.HostRemoved e) {
             differ("hosts/" + e.host(), before.host(e.host()).map(Host::settings), Optional.empty());
         } else if (event instanceof Event.SessionChanged e) {
@@ -265,6 +252,20 @@ public final class AuditWriter {
                     "action",
                     "",
                     action.kind() + " " + action.outcome().state());
+        }
+    }
+
+    /** Reports of the host are not changes by a person, so only its settings and its power count. */
+    private void take(Host host, HostChange change) {
+        String name = "hosts/" + host.id();
+        Optional<Host> known = before.host(host.id());
+        differ(name, known.map(Host::settings), Optional.of(host.settings()));
+        if (change == HostChange.POWER_CHANGED) {
+            add(
+                    name,
+                    "power",
+                    known.orElseThrow().powerState().name(),
+                    host.powerState().name());
         }
     }
 

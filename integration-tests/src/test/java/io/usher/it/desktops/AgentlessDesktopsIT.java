@@ -182,7 +182,7 @@ class AgentlessDesktopsIT {
                         "gateway",
                         "--ports=" + machine.gateway() + "=desktop",
                         "--agentless-hosts-listen=" + machine.endpoint(),
-                        "--agentless-hosts-agent-check-port=" + AGENT_CHECK_PORT,
+                        "--agentless-hosts-check-port=" + AGENT_CHECK_PORT,
                         "--brokers=127.0.0.1:" + broker));
         Waiting.until("the gateway listens", LIMIT, () -> machine.isListening(DesktopHost.GATEWAY_PORT));
         return machine.gateway();

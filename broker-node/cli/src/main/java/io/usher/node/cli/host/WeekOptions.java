@@ -14,8 +14,7 @@ final class WeekOptions {
             names = "--week",
             paramLabel = "POOL",
             converter = NameConverter.Pool.class,
-            description =
-                    "Simulate an office week in this pool, and compare its power settings with always-on and a fixed timetable.")
+            description = "Simulate an office week in this pool: its power settings, always-on and a fixed timetable.")
     private Optional<String> pool = Optional.empty();
 
     @Option(names = "--users", paramLabel = "NUMBER", description = "Number of users in that week, up to 10000.")

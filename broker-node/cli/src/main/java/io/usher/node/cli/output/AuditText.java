@@ -18,7 +18,7 @@ public final class AuditText {
 
     /** Fields that hold a moment, in milliseconds since 1970. */
     static final Set<String> MOMENTS =
-            Set.of("at", "begins", "enrollUntil", "occurrence", "once", "removed", "since", "until");
+            Set.of("at", "begins", "enrollUntil", "occurrence", "once", "removed", "since", "start", "until");
 
     /** Fields that hold a span. */
     static final Set<String> SPANS = Set.of(
@@ -34,6 +34,8 @@ public final class AuditText {
             "offset",
             "prelaunchHold",
             "standInAfter",
+            "startTimeout",
+            "stopDelay",
             "ticketLifetime");
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");

@@ -83,7 +83,7 @@ final class GatewayOptions {
             "Address at which clients and other gateways reach agentless-hosts.listen, if it differs.");
 
     static final Option<Long> HOSTS_AGENT_CHECK_PORT = Option.optional(
-            "agentless-hosts.agent-check-port",
+            "agentless-hosts.check-port",
             OptionTypes.number(1, 65_535),
             "3333",
             "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",

@@ -58,8 +58,8 @@ final class PortalOptions {
             "portal.rdp-files",
             OptionTypes.choice("ROUTE", PortalConfig.RdpFiles.class),
             "direct",
-            "Where downloaded .rdp files connect: gateway, through the portal's address, whose certificate",
-            "the clients must trust; or direct, to the host. Default: gateway.");
+            "Where downloaded .rdp files connect: gateway, through the portal's address, whose",
+            "certificate the clients must trust; or direct, to the host. Default: gateway.");
 
     static final Option<URI> ACME_DIRECTORY = Option.optional(
             "portal.acme.directory",
@@ -191,7 +191,7 @@ final class PortalOptions {
             OptionTypes.text("DOMAIN", "a domain, such as corp.example or CORP", WindowsDomain::isName),
             "corp.example",
             "Windows domain of users whose names have none, at hosts that require NLA. Kerberos needs",
-            "its DNS name; with a NetBIOS name the portal uses NTLM. Default: the hosts' local accounts.");
+            "its DNS name; a NetBIOS name allows only NTLM. Default: the hosts' local accounts.");
 
     static final Option<List<String>> DOMAIN_CONTROLLERS = Option.optional(
             "windows.domain-controllers",

@@ -26,15 +26,15 @@ final class ErrorTable {
         access();
         SiteErrors.rows().forEach(ErrorTable::put);
         GatewayErrors.rows().forEach(ErrorTable::put);
+        PowerErrors.rows().forEach(ErrorTable::put);
+        ScheduleErrors.rows().forEach(ErrorTable::put);
         brokers();
         siteAndPools();
         resources();
         hosts();
-        power();
         sessions();
         limits();
         bindings();
-        schedules();
         queue();
         tickets();
         availability();
@@ -186,27 +186,6 @@ final class ErrorTable {
                 "folder {folder} would be nested {depth} deep there; the limit is {bound}; choose another parent");
     }
 
-    private static void power() {
-        row(
-                "HOST_HAS_NO_MACHINE",
-                Code.FAILED_PRECONDITION,
-                "host {host} has no machine; set one with 'usher host update {host} --machine DRIVER:ID'");
-        row(
-                "HOST_IN_USE",
-                Code.FAILED_PRECONDITION,
-                "host {host} is in use: {use}; drain it and wait until it is empty");
-        row(
-                "HOST_POWER_BUSY",
-                Code.FAILED_PRECONDITION,
-                "the machine of host {host} is being stopped or reset; try again when that is over");
-        row(
-                "MACHINE_IN_USE",
-                Code.FAILED_PRECONDITION,
-                "machine {machine} belongs to host {host}; remove it from that host first");
-        row("MACHINE_FAILED", Code.FAILED_PRECONDITION, "the machine of host {host} did not start: {reason}");
-        row("STALE_POWER_ORDER", Code.FAILED_PRECONDITION, "the power state of host {host} has changed meanwhile");
-    }
-
     private static void hosts() {
         row("HOST_NOT_FOUND", Code.NOT_FOUND, "host {host} does not exist; its agent creates it by registering");
         row(
@@ -317,24 +296,6 @@ final class ErrorTable {
                 "CLIENT_NAME_MISSING",
                 Code.INVALID_ARGUMENT,
                 "hosts of resource {resource} belong to devices, and the client did not send its name; send it");
-    }
-
-    private static void schedules() {
-        row("NOTIFICATION_RULE_NOT_FOUND", Code.NOT_FOUND, "notification rule {rule} does not exist; list the rules");
-        row("SCHEDULE_EXISTS", Code.ALREADY_EXISTS, "schedule {schedule} already exists; use another id or delete it");
-        row(
-                "SCHEDULE_UNDER_WAY",
-                Code.FAILED_PRECONDITION,
-                "schedule {schedule} is in progress, {steps} steps are done; wait for the last one, or delete it");
-        row("SCHEDULE_NOT_FOUND", Code.NOT_FOUND, "schedule {schedule} does not exist; list the schedules");
-        row(
-                "STEP_NOT_NEXT",
-                Code.FAILED_PRECONDITION,
-                "step {step} of schedule {schedule} at {occurrence} is not the next one; nothing is to be done");
-        row(
-                "STEP_NOT_DUE",
-                Code.FAILED_PRECONDITION,
-                "a step of schedule {schedule} is due at {expected}, it is {found}; wait");
     }
 
     private static void tickets() {

@@ -39,7 +39,9 @@ final class LogonErrors {
                         Code.FAILED_PRECONDITION,
                         "the account on host {host} is locked or has expired; ask an administrator to unlock it"),
                 "CANNOT_SHADOW",
-                row(Code.FAILED_PRECONDITION, "session {session} cannot be shown: {detail}"),
+                row(
+                        Code.FAILED_PRECONDITION,
+                        "session {session} cannot be shown: {detail}; fix the cause and try again"),
                 "SIGN_IN_REQUIRED",
                 row(
                         Code.PERMISSION_DENIED,

@@ -55,7 +55,6 @@ import io.usher.core.model.resource.Criterion;
 import io.usher.core.model.resource.CriterionKind;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FilterEffect;
-import io.usher.core.model.resource.FilterFinding;
 import io.usher.core.model.resource.FilterRule;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
@@ -74,24 +73,16 @@ import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.ClientInfo;
-import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Grant;
-import io.usher.core.model.session.LimitFinding;
-import io.usher.core.model.session.LimitKind;
 import io.usher.core.model.session.OpenTicket;
 import io.usher.core.model.session.OverLimitPolicy;
-import io.usher.core.model.session.PoolFinding;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.QueueTimes;
 import io.usher.core.model.session.ReconnectMatch;
-import io.usher.core.model.session.Refused;
-import io.usher.core.model.session.ScoreTerms;
 import io.usher.core.model.session.Seat;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
@@ -100,8 +91,6 @@ import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
 import io.usher.core.model.session.UserLimit;
-import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.VerdictCount;
 import io.usher.core.model.session.Wish;
 import io.usher.core.state.EndedWait;
 import io.usher.core.state.NotificationImage;
@@ -301,44 +290,6 @@ final class ModelSamples {
                 at(932, 1)));
     }
 
-    private static Decision decision() {
-        return new Decision(
-                at(901, 2),
-                new LogTime(1_700_000_000_999L),
-                USER,
-                RESOURCE.id(),
-                DecisionRule.PLACED,
-                Optional.of(BalancingMethod.RESOURCE_BASED),
-                Optional.of(HOST.id()),
-                List.of(new CandidateVerdict(
-                        HOST.id(), Verdict.ELIGIBLE, 123_456, new ScoreTerms(1, 22, 333, 55_555, 4444))),
-                List.of(new VerdictCount(Verdict.FULL, 3), new VerdictCount(Verdict.ELIGIBLE, 1)),
-                List.of(new LimitFinding(LimitKind.USER_IN_POOL, 2, 3, OverLimitPolicy.NOTIFY_BOTH_AND_START)),
-                List.of(new PoolFinding(
-                        POOL.id(), BalancingMethod.DEPTH_FIRST, List.of(new VerdictCount(Verdict.LOST, 2)))),
-                List.of(
-                        new FilterFinding(Optional.of(FOLDER.id()), Optional.of("staff"), FilterEffect.ALLOW),
-                        new FilterFinding(Optional.empty(), Optional.empty(), FilterEffect.DENY)),
-                List.of(new Label("zone", "west")),
-                Optional.of(new Refused("ACCESS_DENIED", CLIENT, List.of(new GroupName("staff")), 7)));
-    }
-
-    private static Decision withoutHost() {
-        return new Decision(
-                at(902, 1),
-                new LogTime(5),
-                USER,
-                RESOURCE.id(),
-                DecisionRule.NO_SEAT,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of());
-    }
-
     private static Action ofSession() {
         return new Action(
                 new ActionId(at(930, 4096)),
@@ -391,7 +342,7 @@ final class ModelSamples {
                                 QUEUED.wish(),
                                 new LogTime(1_701L),
                                 Refusal.of(RefusalReason.WAIT_TIMED_OUT, "entry", "q-944-1")))),
-                List.of(decision(), withoutHost()),
+                List.of(DecisionSamples.placed(), DecisionSamples.withoutHost()),
                 List.of(new RememberedAnswer(
                         new RequestId("request-1"), 0xFEDC_BA98_7654_3210L, new LogTime(7), new Answer.Done())),
                 9,
