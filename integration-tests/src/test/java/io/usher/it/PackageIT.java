@@ -186,7 +186,8 @@ class PackageIT {
 
         assertThat(run("man", "--manpath=" + tree.resolve("usr/share/man"), "--warnings", "usher"))
                 .contains("usher pool create", "--max-sessions-per-host=N")
-                .doesNotContain("warning");
+                // As in "troff: FILE:12: warning: ..." and "warning [p 3, 1.2i]: ...". The help uses the word, too.
+                .doesNotContainPattern("warning(:| \\[)");
     }
 
     @Test
