@@ -198,7 +198,7 @@ export async function showToHelpDesk({ user, screen }) {
   const page = await helpDesk.page.context().newPage();
   await page.goto(`${PORTAL}console/#find=hosts/${screen.host.name}`);
   await page.getByText("The session helper is set up.").waitFor();
-  await page.getByRole("link", { name: user.name }).click();
+  await page.getByRole("link", { name: user.name, exact: true }).click();
   await page.getByRole("heading", { name: user.name, level: 1 }).waitFor();
   await page.getByRole("table", { name: "Sessions" }).getByText(/editor, calc|calc, editor/).waitFor();
   await page.close();

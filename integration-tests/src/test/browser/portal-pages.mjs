@@ -139,7 +139,7 @@ async function staff(browser, carol) {
 
     await page.getByRole("searchbox", { name: "User, host" }).fill("aro");
     await page.keyboard.press("Enter");
-    await page.getByRole("link", { name: "carol" }).click();
+    await page.getByRole("table", { name: "Similar names" }).getByRole("link", { name: "carol" }).click();
     await page.getByRole("table", { name: "Current sign-ins" }).getByText("directory").first().waitFor();
     await page.getByRole("table", { name: "Attempts" }).getByText("sign-in", { exact: true }).first().waitFor();
     await inThreeWidths(page, "console-person");
