@@ -28,7 +28,7 @@ await withBrowser(async (browser) => {
     await page.waitForFunction(showsTerminal, null, { polling: 250 });
     await page.locator("canvas").click();
     await page.keyboard.type(`${line}\n`, { delay: 20 });
-    await page.waitForFunction(() => document.querySelector("#curtain")?.hidden !== true);
+    await page.getByText("You have been logged off").waitFor();
   } finally {
     console.log(await page.locator("body").innerText());
   }

@@ -30,6 +30,8 @@ record Hypervisor(LabServer server) {
             ip link set br0 up
             mkdir -p $ROOT/{usr/lib,var/lib,var/log,root,home} /etc/systemd/nspawn
             mkdir -m 777 $SHARED
+            # It would look in the container's /usr, which is not mounted yet, and fall back to cgroup v1.
+            systemctl set-environment SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
             cp -a /etc /bin /sbin /lib* $ROOT
             cp -a /var/log/xrdp*.log $ROOT/var/log
             cp /usr/lib/os-release $ROOT/usr/lib
@@ -49,7 +51,7 @@ record Hypervisor(LabServer server) {
             echo 127.0.1.1 vm1 >>hosts
             printf '[Match]\\nName=host0\\n[Network]\\nAddress=10.99.0.80/24\\nLinkLocalAddressing=no\\n' \\
               >systemd/network/10-lab.network
-            echo 'openbox & exec xterm -maximized -bg white -fg black' >skel/.xsession
+            echo 'exec xterm -geometry 300x100+0+0 -bg white -fg black' >skel/.xsession
             mkdir systemd/system/usher-agent.service.d
             printf '[Service]\\nExecStartPre=sh -c "while [ -e %s/hold ]; do sleep 0.1; done"\\n' $SHARED \\
               >systemd/system/usher-agent.service.d/hold.conf
@@ -76,7 +78,9 @@ record Hypervisor(LabServer server) {
               <os><type arch='x86_64' machine='pc'>hvm</type></os>
               <features><acpi/></features>
               <devices>
-                <disk type='file'><driver type='qcow2'/><source file='$DISK'/><target dev='hda'/></disk>
+                <disk type='file'>
+                  <driver type='qcow2' cache='writethrough'/><source file='$DISK'/><target dev='hda'/>
+                </disk>
                 <controller type='usb' model='none'/>
                 <memballoon model='none'/>
               </devices>
@@ -136,6 +140,8 @@ record Hypervisor(LabServer server) {
         String sector = BOOT_CODE + "0".repeat(2 * 510 - BOOT_CODE.length()) + "55aa";
         Files.write(server.file("/root/guest.raw"), HexFormat.of().parseHex(sector));
         run(server, CREATE_GUEST);
+        // Waits for the restart.
+        brokers.forEach(broker -> broker.type("systemctl start usher-broker"));
     }
 
     /** Gives the server its network interface back. */

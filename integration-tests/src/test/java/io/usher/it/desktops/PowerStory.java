@@ -7,6 +7,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.usher.it.browser.BrowserScript;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
+import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.Host;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
     private void theNextUserGetsItClean(String portal) throws Exception {
         usher("pool update elastic --reset-after-log-off true");
 
-        OsProcess browser = click(portal, "erin", "touch /var/tmp/from-erin; ls /var/tmp >" + SEEN + "; exit");
+        OsProcess browser = click(portal, "erin", "touch /var/tmp/from-erin; find /var/tmp -fprint " + SEEN + "; exit");
 
         assertThat(browser.awaitEnd(LIMIT)).as(printed("erin")).isZero();
         assertThat(hypervisor.server().file(SEEN))
@@ -96,8 +97,7 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
         usher("host start guest");
         until("the guest has booted", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == 1);
 
-        usher("host stop guest");
-        awaitOff("guest");
+        usher("host stop guest --wait 2m");
         assertThat(hypervisor.guestRuns()).isFalse();
 
         usher("host start guest");
@@ -107,6 +107,7 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
         until("the guest has booted from its snapshot", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == 1);
     }
 
+    /** @param line has no characters that need the shift key */
     private OsProcess click(String portal, String user, String line) throws Exception {
         Files.deleteIfExists(log(user));
         return OsProcess.start(
@@ -131,9 +132,9 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
     }
 
     private Host host(String id) throws Exception {
-        Host.Builder host = Host.newBuilder();
-        JsonFormat.parser().merge(usher("host get " + id + " -o json"), host);
-        return host.build();
+        GetHostResponse.Builder response = GetHostResponse.newBuilder();
+        JsonFormat.parser().merge(usher("host get " + id + " -o json"), response);
+        return response.getHost();
     }
 
     private static void until(String what, Callable<Boolean> condition) {
