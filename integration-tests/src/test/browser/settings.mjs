@@ -67,6 +67,7 @@ async function aScheduleIsEditedToTakeAHostAtATime(page) {
   await fitsEverywhere(page, "schedule-dialog");
   await confirm(page, "Save");
   await row(page, "patch").getByText("Every Sunday at 03:30").waitFor();
+  await row(page, "patch").getByText("1 at a time").waitFor();
   const { schedule } = await site.call("ScheduleService/GetSchedule", { name: "schedules/patch" });
   assert.deepEqual([schedule.batchSize, ...schedule.steps.map(({ offset }) => offset)], [1, "0s", "0s", "1200s"]);
 
@@ -115,8 +116,8 @@ async function aHostThatIsOffIsNoProblem(page) {
   await button(page, "Stop d1").click();
   await confirm(page, "Stop");
   await page.getByText("off, by an administrator").waitFor();
-  await visit(page, "Hosts");
-  await row(page, "d1").getByText("off for").waitFor();
+  await page.goto(`${address}#pool=desks`);
+  await page.getByRole("table", { name: "Hosts", exact: true }).getByText("off for").waitFor();
   await fitsEverywhere(page, "power-hosts");
   await visit(page, "Overview");
   await row(page, "desks").getByText("1 host off").waitFor();
