@@ -9,8 +9,7 @@ import { dayAndTime, id, sentence, span, word } from "./words.js";
 
 const COLUMNS = [
   { head: "Schedule", cell: ({ name }) => id(name) },
-  { head: "Pool", cell: ({ pool }) => element("a", { href: link({ pool: id(pool) }) }, id(pool)) },
-  { head: "Hosts at a time", cell: ({ batchSize }) => batchSize || "all" },
+  { head: "Pool", cell: hosts },
   { head: "When", cell: repetition },
   { head: "Steps", kind: "time", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
   { head: "Next run", kind: "wrapped", cell: progress }
@@ -31,6 +30,13 @@ export function show({ schedules, nextPageToken }, { pools }) {
         ? table("Schedules", [...COLUMNS, buttons], schedules, ({ name }) => name)
         : remark("No schedules yet. A schedule drains a pool, warns its users and enables the pool again afterwards."),
       nextPageToken && remark("Showing the first 1,000."))
+  ];
+}
+
+function hosts({ pool, batchSize }) {
+  return [
+    element("a", { href: link({ pool: id(pool) }) }, id(pool)),
+    batchSize > 0 && element("small", null, `${batchSize} at a time`)
   ];
 }
 
