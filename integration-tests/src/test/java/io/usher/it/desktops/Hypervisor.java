@@ -1,7 +1,9 @@
 package io.usher.it.desktops;
 
+import io.usher.it.cluster.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -20,6 +22,7 @@ record Hypervisor(LabServer server) {
 
     private static final String ROOT = "/var/lib/machines/" + CONTAINER;
     private static final String DISK = "/var/lib/guest.qcow2";
+    private static final String PACKETS = "/root/wake-on-lan";
 
     /** The container has the server's /usr, so that a snapshot is small. Its agent waits for a file in SHARED. */
     private static final String CREATE_CONTAINER = """
@@ -125,6 +128,7 @@ record Hypervisor(LabServer server) {
               drivers:
                 - {name: kvm, libvirt: 'qemu+ssh://usher-power@$ADDRESS/system'}
                 - {name: box, script: [ssh, root@$ADDRESS]}
+                - {name: lan, wake-on-lan: '10.99.0.255:9'}
             END
             systemctl restart --no-block usher-broker
             """;
@@ -133,6 +137,7 @@ record Hypervisor(LabServer server) {
     void setUp(List<LabServer> brokers) throws IOException {
         run(server, CREATE_CONTAINER);
         run(server, ADMIT_KEY);
+        server.type("systemd-run --unit lab-wake-on-lan socat -u UDP4-RECV:9 CREATE:" + PACKETS);
         for (LabServer broker : brokers) {
             Files.copy(server.file("/root/power-key"), broker.file("/root/power-key"));
             run(broker, CONFIGURE_BROKER);
@@ -142,11 +147,16 @@ record Hypervisor(LabServer server) {
         run(server, CREATE_GUEST);
         // Waits for the restart.
         brokers.forEach(broker -> broker.type("systemctl start usher-broker"));
+        Waiting.until(
+                "the container has booted",
+                Duration.ofMinutes(2),
+                () -> server.type("systemctl --machine " + CONTAINER + " is-active multi-user.target || true")
+                        .equals("active\n"));
     }
 
     /** Gives the server its network interface back. */
     void tearDown() {
-        run(server, "systemctl stop ssh lab-libvirtd; ip link delete br0; ip address add $ADDRESS/24 dev eth0");
+        run(server, "systemctl stop ssh 'lab-*'; ip link delete br0; ip address add $ADDRESS/24 dev eth0");
     }
 
     /** @param line has no single quotes */
@@ -174,6 +184,11 @@ record Hypervisor(LabServer server) {
     int bootsOfGuest() {
         String dump = server.type("qemu-io --read-only --force-share -c 'read -v 256 1' " + DISK);
         return Integer.parseInt(dump.split(" +", 3)[1], 16);
+    }
+
+    /** What the server has received on the port for wake-on-LAN, in hexadecimal. */
+    String wakeOnLanPackets() throws IOException {
+        return HexFormat.of().formatHex(Files.readAllBytes(server.file(PACKETS)));
     }
 
     private void run(LabServer machine, String script) {

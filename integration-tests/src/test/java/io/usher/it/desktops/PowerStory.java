@@ -35,14 +35,15 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
         aClickStartsItAlthoughThePrimaryDies(portal);
         theNextUserGetsItClean(portal);
         libvirtStartsStopsAndResetsAGuest();
-        usher("resource delete on-demand");
+        aMagicPacketIsBroadcast();
+        usher("resource delete on-demand --yes");
         hypervisor.tearDown();
     }
 
     private void aContainerJoinsAndIsStopped() {
         String token = usher("token create host").replaceFirst("(?s).*?(usher_\\S+).*", "$1");
-        hypervisor.typeInContainer(ADD_USERS + " && systemctl enable --now systemd-networkd xrdp && usher host join "
-                + token + " --pool elastic");
+        hypervisor.typeInContainer(ADD_USERS + " && systemctl enable --now systemd-networkd{,-wait-online} xrdp"
+                + " && usher host join " + token + " --pool elastic");
         usher("resource create on-demand --pool elastic");
         usher("host update vm1 --machine box:" + Hypervisor.CONTAINER);
         // Until there is a snapshot, the driver refuses to touch the container.
@@ -105,6 +106,16 @@ record PowerStory(DesktopLab lab, List<LabServer> brokers, LabServer office, Hyp
 
         usher("host reset guest --yes");
         until("the guest has booted from its snapshot", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == 1);
+    }
+
+    /** The lab has no network card that could wake its machine. */
+    private void aMagicPacketIsBroadcast() {
+        usher("host add 10.99.0.82 --id pc --agentless --pool guests");
+        usher("host update pc --machine lan:52:54:00:12:34:56");
+
+        usher("host start pc");
+
+        until("the packet arrives", () -> hypervisor.wakeOnLanPackets().contains("525400123456".repeat(16)));
     }
 
     /** @param line has no characters that need the shift key */
