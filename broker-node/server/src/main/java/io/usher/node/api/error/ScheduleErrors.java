@@ -26,7 +26,8 @@ final class ScheduleErrors {
                 "SCHEDULE_UNDER_WAY",
                         new Row(
                                 Code.FAILED_PRECONDITION,
-                                "schedule {schedule} is in progress, {steps} steps are done; wait for the last one, or delete it",
+                                "schedule {schedule} is in progress, {steps} steps are done;"
+                                        + " wait for the last one, or delete it",
                                 Optional.empty()),
                 "SCHEDULE_NOT_FOUND",
                         new Row(
@@ -36,7 +37,8 @@ final class ScheduleErrors {
                 "STEP_NOT_NEXT",
                         new Row(
                                 Code.FAILED_PRECONDITION,
-                                "step {step} of schedule {schedule} at {occurrence} is not the next one; nothing is to be done",
+                                "step {step} of schedule {schedule} at {occurrence} is not the next one;"
+                                        + " nothing is to be done",
                                 Optional.empty()),
                 "STEP_NOT_DUE",
                         new Row(
