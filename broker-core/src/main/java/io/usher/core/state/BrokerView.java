@@ -190,6 +190,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return stored().decisions.all();
     }
 
+    /** The latest decisions that were made after that time, in order of position. */
+    default Collection<Decision> decisionsAfter(LogTime time) {
+        return stored().decisions.after(time);
+    }
+
     /**
      * The next time at which the lease of a PENDING session ends, the failed logons of a host are forgotten, an
      * unattended session is to be logged off, a pending action times out, or an unused binding or the reservation of an

@@ -1,10 +1,12 @@
 package io.usher.core.state;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
@@ -46,6 +48,22 @@ final class Decisions {
         return Stream.concat(others.stream(), reconnects.stream())
                 .sorted(Comparator.comparing(Decision::position))
                 .toList();
+    }
+
+    /** The latest ones that were made after that time, in order of position. Costs no more than their number. */
+    List<Decision> after(LogTime time) {
+        List<Decision> found = new ArrayList<>();
+        for (Deque<Decision> kind : List.of(others, reconnects)) {
+            for (Iterator<Decision> newestFirst = kind.descendingIterator(); newestFirst.hasNext(); ) {
+                Decision decision = newestFirst.next();
+                if (!decision.time().isAfter(time)) {
+                    break;
+                }
+                found.add(decision);
+            }
+        }
+        found.sort(Comparator.comparing(Decision::position));
+        return found;
     }
 
     /** Adds a decision that is later than all others, and drops the oldest beyond the bound. */

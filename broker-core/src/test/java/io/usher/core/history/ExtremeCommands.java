@@ -59,6 +59,8 @@ final class ExtremeCommands {
             "\n",
             " ",
             "10.0.0.0/8",
+            "2028-02-29",
+            "daily 00:00-24:00",
             "sat,sun 22:00-06:00 -14:00");
     private static final List<Long> NUMBERS =
             List.of(0L, 1L, 2L, 999L, 1_000L, 4_096L, 10_000L, 100_000L, 1L << 20, 1L << 50, Long.MAX_VALUE, -1L);
@@ -81,6 +83,8 @@ final class ExtremeCommands {
     /** How many values of each type are used again: most texts are refused, so that finding one takes many trials. */
     private static final int REMEMBERED = 16;
 
+    private static final int MAX_TRIALS = 1_000_000;
+
     private final Chance chance;
     private final Map<Class<?>, List<Object>> accepted = new HashMap<>();
     private int steps;
@@ -102,11 +106,17 @@ final class ExtremeCommands {
 
     private Command any(BrokerView view) {
         Class<?> type = chance.oneOf(Arrays.asList(Command.class.getPermittedSubclasses()));
-        Optional<Object> command = Optional.empty();
-        while (command.isEmpty()) {
-            command = record(type, view);
+        return (Command) valid(type, view);
+    }
+
+    private Object valid(Class<?> type, BrokerView view) {
+        for (int trial = 0; trial < MAX_TRIALS; trial++) {
+            Optional<Object> found = record(type, view);
+            if (found.isPresent()) {
+                return found.get();
+            }
         }
-        return (Command) command.get();
+        throw new AssertionError(type + " accepts none of the values; add one that it does");
     }
 
     /** Empty when the constructor does not let it through. */
@@ -220,15 +230,12 @@ final class ExtremeCommands {
         if (before.size() == REMEMBERED && chance.percent(90)) {
             return chance.oneOf(before);
         }
-        Optional<Object> inner = Optional.empty();
-        while (inner.isEmpty()) {
-            inner = record(type, view);
-        }
+        Object inner = valid(type, view);
         if (before.size() == REMEMBERED) {
-            before.set(chance.between(0, REMEMBERED - 1), inner.get());
+            before.set(chance.between(0, REMEMBERED - 1), inner);
         } else {
-            before.add(inner.get());
+            before.add(inner);
         }
-        return inner.get();
+        return inner;
     }
 }

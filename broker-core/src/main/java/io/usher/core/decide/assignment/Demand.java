@@ -54,8 +54,8 @@ public record Demand(
 
     private static Stream<Demand> refused(BrokerView view, LogTime now) {
         SortedMap<UserName, Decision> latest = new TreeMap<>(Comparator.comparing(view.names()::user));
-        for (Decision decision : view.decisions()) {
-            if (decision.time().plus(REFUSAL_COUNTS).isAfter(now) && (isWithoutHost(decision) || !latest.isEmpty())) {
+        for (Decision decision : view.decisionsAfter(now.plus(REFUSAL_COUNTS.negated()))) {
+            if (isWithoutHost(decision) || !latest.isEmpty()) {
                 latest.compute(decision.user(), (user, before) -> isWithoutHost(decision) ? decision : null);
             }
         }

@@ -19,6 +19,8 @@ import io.usher.proto.v1.ForecastWeekResponse;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Supposition;
 import io.usher.proto.v1.WhatIfServiceGrpc;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,9 @@ import picocli.CommandLine.ParameterException;
             "  usher what-if --week office --users 400"
         })
 public final class WhatIfCommand extends ReadCommand {
+
+    /** A week in a large pool takes far longer than other calls. */
+    private static final Duration WEEK_TIMEOUT = Duration.ofMinutes(5);
 
     @Option(
             names = "--method",
@@ -132,7 +137,8 @@ public final class WhatIfCommand extends ReadCommand {
             throw new ParameterException(
                     spec().commandLine(), "--week cannot be combined with other changes or logons");
         }
-        ForecastWeekResponse response = broker.call(WhatIfServiceGrpc.getForecastWeekMethod(), request);
+        Duration timeout = Collections.max(List.of(connection().timeout(), WEEK_TIMEOUT));
+        ForecastWeekResponse response = broker.call(WhatIfServiceGrpc.getForecastWeekMethod(), request, timeout);
         if (printer.isForPeople()) {
             WeekText.print(response, printer);
         } else {
