@@ -131,9 +131,13 @@ async function aHostIsDrainedByKeyboardAmongMany(page) {
   await page.getByRole("link", { name: "Next page" }).click();
   await row(page, "h-3").waitFor();
   await page.getByRole("main").getByRole("link", { name: "Sessions" }).click();
+  await page.getByText("100 of 103 hosts").waitFor();
   await page.locator("tbody tr:first-child", { hasText: id }).filter({ hasText: "1 of" }).waitFor();
+  await page.getByRole("link", { name: "Next page" }).click();
+  await page.getByText("3 of 103 hosts").waitFor();
   await page.getByLabel("Name contains").pressSequentially(id);
   await page.getByText("1 host", { exact: true }).waitFor();
+  assert.equal(await page.locator(".filters input:focus").count(), 1, "typing goes on, now on the first page");
 
   await button(page, `Drain host ${id}`).press("Enter");
   await dialog(page).getByText("1 user has a session there.").waitFor();

@@ -45,7 +45,9 @@ async function refresh(pause = PAUSE) {
   if (answer instanceof Error) {
     showFailure(answer);
   } else {
-    const hasMoved = latest !== null && latest.place !== answer.place;
+    // A filter leads back to the first page, and keeps the focus meanwhile.
+    const hasTurned = latest?.choice.page !== answer.choice.page && !document.activeElement.closest(".filters");
+    const hasMoved = latest !== null && (latest.place !== answer.place || hasTurned);
     latest = answer;
     show(hasMoved);
   }
@@ -69,7 +71,7 @@ async function read() {
     }
     return { problem: failure.message };
   });
-  const place = JSON.stringify([choice.site, view, choice.find, choice.page]);
+  const place = JSON.stringify([choice.site, view, choice.find]);
   return { ...outcome, address, place, choice, view: choice.find ? null : view, page, site, time: now() };
 }
 
