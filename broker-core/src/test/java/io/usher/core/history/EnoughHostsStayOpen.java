@@ -42,6 +42,8 @@ final class EnoughHostsStayOpen implements Invariant {
     }
 
     private static boolean isOpen(Host host) {
-        return host.isReady() && host.settings().logonControl() == LogonControl.ENABLED;
+        return host.isReady()
+                && host.settings().logonControl() == LogonControl.ENABLED
+                && !host.status().load().draining();
     }
 }
