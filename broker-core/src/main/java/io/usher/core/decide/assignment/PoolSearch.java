@@ -17,6 +17,7 @@ import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Placement;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +189,7 @@ record PoolSearch(
                 new ArrayList<>(asker.hosts().ranking(pool, required).counts());
         int suitable = counts.stream().mapToInt(VerdictCount::hosts).sum();
         counts.add(new VerdictCount(Verdict.UNSUITABLE, view.hostsOf(pool).size() - suitable));
+        counts.sort(Comparator.comparing(VerdictCount::verdict));
         return counts;
     }
 
