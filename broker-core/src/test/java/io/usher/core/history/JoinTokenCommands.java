@@ -51,9 +51,16 @@ final class JoinTokenCommands {
         LogPosition id = id(view);
         Optional<PoolId> pool = chance.percent(50) ? Optional.empty() : Optional.of(chance.oneOf(Names.POOLS));
         Optional<String> key = chance.percent(30) ? Optional.empty() : Optional.of(chance.oneOf(KEYS));
-        return kind == 5
-                ? new RevokeJoinToken(id)
-                : new RedeemJoinToken(id, chance.oneOf(SECRETS), joiner(), pool, key);
+        if (kind == 5) {
+            return new RevokeJoinToken(id);
+        }
+        // A guessed secret and pool are seldom both right.
+        return view.security().joinTokens().stream()
+                .filter(token -> token.id().equals(id) && chance.percent(70))
+                .findFirst()
+                .map(token -> new RedeemJoinToken(
+                        id, token.secretSha256(), joiner(), token.settings().pool(), key))
+                .orElseGet(() -> new RedeemJoinToken(id, chance.oneOf(SECRETS), joiner(), pool, key));
     }
 
     private Command renewal(BrokerView view) {
