@@ -24,7 +24,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -120,14 +119,12 @@ final class FileTokens implements TunnelAdmission {
                 .thenApply(answer -> target(answer.getAssignment()));
     }
 
-    /** Blocks nothing: a client could ignore that, so the brokers refuse a resource that blocks transfers. */
     private static TunnelTarget target(Assignment assignment) {
         return new TunnelTarget(
                 assignment.getSession(),
                 AssigningRouter.endpoints(assignment).stream()
                         .map(Address::parse)
                         .toList(),
-                Set.of(),
                 assignment.getTicket());
     }
 

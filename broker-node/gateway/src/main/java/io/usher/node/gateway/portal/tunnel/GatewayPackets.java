@@ -3,8 +3,6 @@ package io.usher.node.gateway.portal.tunnel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.usher.proto.v1.Transfer;
-import java.util.Set;
 
 /** Writes the packets that a gateway sends. {@link PacketParser} describes the header. */
 final class GatewayPackets {
@@ -36,7 +34,6 @@ final class GatewayPackets {
     private static final int IDLE_TIMEOUT_CAPABILITY = 2;
     private static final int NO_IDLE_TIMEOUT = 0;
     private static final int REDIRECT_ALL = 0x80000000;
-    private static final int REDIRECT_NOTHING = 0x40000000;
 
     private GatewayPackets() {}
 
@@ -58,12 +55,12 @@ final class GatewayPackets {
                 .writeIntLE(IDLE_TIMEOUT_CAPABILITY));
     }
 
-    /** The protocol has no flags for one direction, and files also pass through the clipboard: any block covers all. */
-    static ByteBuf authorizeResponse(Set<Transfer> blocked) {
+    /** Blocks nothing: a client could ignore that, so the brokers refuse a resource that blocks transfers. */
+    static ByteBuf authorizeResponse() {
         return finish(start(AUTHORIZE_RESPONSE)
                 .writeIntLE(SUCCESS)
                 .writeIntLE(FIRST_TWO_FIELDS)
-                .writeIntLE(blocked.isEmpty() ? REDIRECT_ALL : REDIRECT_NOTHING)
+                .writeIntLE(REDIRECT_ALL)
                 .writeIntLE(NO_IDLE_TIMEOUT));
     }
 

@@ -126,7 +126,7 @@ final class Tunnel {
                     .onComplete(verdict -> execute(() -> decided(verdict)));
         } else if (packet instanceof ClientPacket.Authorize && state == State.AUTHORIZATION) {
             state = State.CHANNEL;
-            client.send(GatewayPackets.authorizeResponse(target.orElseThrow().blocked()));
+            client.send(GatewayPackets.authorizeResponse());
         } else if (packet instanceof ClientPacket.CreateChannel && state == State.CHANNEL) {
             state = State.HOST;
             var unused = HostLink.open(

@@ -16,7 +16,6 @@ import io.usher.node.pki.Purpose;
 import io.usher.node.rdp.FirstPacket;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.FreePorts;
-import io.usher.proto.v1.Transfer;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -36,7 +35,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -82,9 +80,8 @@ final class TunnelFixture implements Closeable {
 
     private Future<TunnelTarget> admit(String token) {
         return switch (token) {
-            case "good" -> Future.succeededFuture(target(Set.of()));
-            case "blocking" -> Future.succeededFuture(target(Set.of(Transfer.TRANSFER_FILES_FROM_HOST)));
-            case "down" -> Future.succeededFuture(new TunnelTarget("s", List.of(closedPort), Set.of(), TICKET));
+            case "good" -> Future.succeededFuture(target());
+            case "down" -> Future.succeededFuture(new TunnelTarget("s", List.of(closedPort), TICKET));
             case "slow" -> slowVerdict.future();
             case "bug" -> throw new IllegalStateException("a bug");
             default -> Future.failedFuture(new RelayException("bad_token", "unknown token"));
@@ -92,9 +89,8 @@ final class TunnelFixture implements Closeable {
     }
 
     /** The host is at the second address. */
-    TunnelTarget target(Set<Transfer> blocked) {
-        return new TunnelTarget(
-                "s", List.of(closedPort, Address.parse("127.0.0.1:" + host.getLocalPort())), blocked, TICKET);
+    TunnelTarget target() {
+        return new TunnelTarget("s", List.of(closedPort, Address.parse("127.0.0.1:" + host.getLocalPort())), TICKET);
     }
 
     TunnelClient.Route from(String address) {

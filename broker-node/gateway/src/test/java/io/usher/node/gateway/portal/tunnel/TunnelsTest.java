@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TunnelsTest {
@@ -149,7 +147,7 @@ class TunnelsTest {
                 client.send(ClientBytes.createTunnel("slow").appendBuffer(early));
                 assertThat(client.next()).isEmpty();
             }
-            gateway.slowVerdict.complete(gateway.target(Set.of()));
+            gateway.slowVerdict.complete(gateway.target());
 
             TunnelClient client = gateway.open(Transport.WEBSOCKET);
             assertThat(client.present("good")).isZero();
@@ -163,15 +161,13 @@ class TunnelsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"good, 80000000", "blocking, 40000000"})
-    void passesOnWhatMayBeRedirected(String token, String flags) throws Exception {
+    @Test
+    void allowsAllRedirections() throws Exception {
         try (TunnelFixture gateway = gateway()) {
             TunnelClient client = gateway.open(Transport.WEBSOCKET);
-            assertThat(client.present(token)).isZero();
+            assertThat(client.present("good")).isZero();
 
-            assertThat(Integer.toHexString(client.call(ClientBytes.AUTHORIZE).getIntLE(8)))
-                    .isEqualTo(flags);
+            assertThat(client.call(ClientBytes.AUTHORIZE).getIntLE(8)).isEqualTo(0x80000000);
         }
     }
 
