@@ -44,7 +44,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A site of one pool, with the agents and the driver of its machines. Time passes in whole minutes. */
+/** A site of one pool, with the agents and the driver of its machines. Times are minutes from Monday 00:00. */
 final class SimulatedPool {
 
     static final PoolId POOL = new PoolId("pool");
@@ -58,21 +58,23 @@ final class SimulatedPool {
     /** The machines that run, with the minute at which each has booted. */
     private final SortedMap<HostId, Integer> running = new TreeMap<>();
 
-    private int minute;
-
     /** Begins on Monday at 00:00, with all hosts up. */
     SimulatedPool(PoolSettings settings, List<Integer> seats, int bootMinutes) {
         this.bootMinutes = bootMinutes;
-        require(new FoundSite(new SiteId("site"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
-        require(new CreatePool(POOL, "", settings));
-        require(new CreateResource(
-                DESKTOP, ResourceKind.DESKTOP, new ResourceSettings("", ResourceState.ENABLED, "", List.of(POOL), "")));
+        require(0, new FoundSite(new SiteId("site"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
+        require(0, new CreatePool(POOL, "", settings));
+        require(
+                0,
+                new CreateResource(
+                        DESKTOP,
+                        ResourceKind.DESKTOP,
+                        new ResourceSettings("", ResourceState.ENABLED, "", List.of(POOL), "")));
         for (int number = 0; number < seats.size(); number++) {
             HostId id = new HostId("h" + number);
             HostSettings own =
                     new HostSettings(HostPolicy.INHERITED.withMaxSessions(seats.get(number)), LogonControl.ENABLED, "");
-            register(id);
-            require(new UpdateHost(id, Optional.empty(), own.withMachine(Optional.of(new Machine("driver:" + id)))));
+            register(0, id);
+            require(0, new UpdateHost(id, Optional.empty(), own.withMachine(Optional.of(new Machine("driver:" + id)))));
             running.put(id, -1);
         }
     }
@@ -85,74 +87,82 @@ final class SimulatedPool {
         return running.size();
     }
 
-    /** Moves to a minute of the week. The hosts whose machines have booted by then register. */
-    void advanceTo(int newMinute) {
-        minute = newMinute;
+    /** Registers the hosts whose machines finish booting in this minute. */
+    void registerBooted(int minute) {
         running.forEach((id, booted) -> {
             if (booted == minute) {
-                register(id);
+                register(minute, id);
             }
         });
     }
 
     /** Does what the primary does about power. The driver never fails, and takes no time to stop a machine. */
-    void reviewPower() {
-        if (apply(new ReviewPower(List.of())).events().isEmpty()) {
+    void reviewPower(int minute) {
+        if (apply(minute, new ReviewPower(List.of())).events().isEmpty()) {
             return;
         }
         for (Host host : List.copyOf(view().hosts())) {
             host.power()
-                    .ifPresent(power ->
-                            power.dueAction(now()).ifPresent(action -> carryOut(host.id(), power.order(), action)));
+                    .ifPresent(power -> power.dueAction(time(minute))
+                            .ifPresent(action -> carryOut(minute, host.id(), power.order(), action)));
         }
     }
 
-    private void carryOut(HostId host, LogPosition order, PowerAction action) {
+    private void carryOut(int minute, HostId host, LogPosition order, PowerAction action) {
         if (action == PowerAction.START) {
             running.put(host, minute + bootMinutes);
         } else {
-            require(new PermitPowerCall(host, order, Duration.ofMinutes(1)));
+            require(minute, new PermitPowerCall(host, order, Duration.ofMinutes(1)));
             running.remove(host);
         }
-        require(new ReportPower(host, order, Optional.empty()));
+        require(minute, new ReportPower(host, order, Optional.empty()));
     }
 
-    void logOn(Granted grant) {
-        require(new RedeemTicket(
-                grant.host(), grant.incarnation(), nextEpoch(grant.host()), grant.session(), grant.fence(), false));
+    void logOn(int minute, Granted grant) {
+        require(
+                minute,
+                new RedeemTicket(
+                        grant.host(),
+                        grant.incarnation(),
+                        nextEpoch(grant.host()),
+                        grant.session(),
+                        grant.fence(),
+                        false));
     }
 
     /** Reports the sessions of a host, which ends all others. */
-    void report(HostId id, Collection<Granted> sessions) {
+    void report(int minute, HostId id, Collection<Granted> sessions) {
         List<InventoryEntry> entries = sessions.stream()
                 .map(grant -> new InventoryEntry(
                         grant.session().toString(), Optional.of(grant.session()), grant.user(), ObservedState.ACTIVE))
                 .toList();
-        require(new ReportInventory(
-                id, view().host(id).orElseThrow().incarnation(), nextEpoch(id), view().applied(), entries));
+        require(
+                minute,
+                new ReportInventory(
+                        id, view().host(id).orElseThrow().incarnation(), nextEpoch(id), view().applied(), entries));
     }
 
     private long nextEpoch(HostId id) {
         return view().host(id).orElseThrow().status().epoch() + 1;
     }
 
-    private void register(HostId id) {
-        require(new RegisterHost(id, POOL, "boot-" + minute, id + ":3389", HostSettings.DEFAULTS));
-        report(id, List.of());
+    private void register(int minute, HostId id) {
+        require(minute, new RegisterHost(id, POOL, "boot-" + minute, id + ":3389", HostSettings.DEFAULTS));
+        report(minute, id, List.of());
     }
 
-    private void require(Command command) {
-        if (apply(command).reply() instanceof Refusal refusal) {
+    private void require(int minute, Command command) {
+        if (apply(minute, command).reply() instanceof Refusal refusal) {
             throw new IllegalStateException("the simulated site refused " + command + ": " + refusal);
         }
     }
 
-    Outcome apply(Command command) {
+    Outcome apply(int minute, Command command) {
         LogPosition next = new LogPosition(view().applied().index() + 1, 0);
-        return broker.apply(new CommandContext(next, now(), Optional.empty()), command);
+        return broker.apply(new CommandContext(next, time(minute), Optional.empty()), command);
     }
 
-    private LogTime now() {
+    private static LogTime time(int minute) {
         return LogTime.ZERO.plus(FIRST_MONDAY.plusMinutes(minute));
     }
 }

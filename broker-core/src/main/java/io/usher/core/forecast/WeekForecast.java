@@ -34,12 +34,8 @@ public final class WeekForecast {
     private final SortedMap<QueueEntryId, Visit> waiting = new TreeMap<>();
     private final SortedMap<HostId, List<Granted>> sessions = new TreeMap<>();
     private final SortedMap<Integer, List<Granted>> logOffs = new TreeMap<>();
-
-    private int minute;
-    private long hostMinutes;
-    private int served;
-    private int waited;
-    private int longestWait;
+    /** For each logon that got a seat, the minutes that it waited. */
+    private final List<Integer> waits = new ArrayList<>();
 
     private WeekForecast(WeekQuestion question, PowerStrategy strategy) {
         PowerPolicy policy = strategy.policy(
@@ -57,79 +53,82 @@ public final class WeekForecast {
 
     private WeekResult play(PowerStrategy strategy, List<Visit> visits) {
         int next = 0;
-        for (minute = 0; minute < OfficeWeek.MINUTES; minute++) {
-            pool.advanceTo(minute);
-            logOff();
-            admit();
+        long hostMinutes = 0;
+        for (int minute = 0; minute < OfficeWeek.MINUTES; minute++) {
+            pool.registerBooted(minute);
+            logOff(minute);
+            admit(minute);
             while (next < visits.size() && visits.get(next).arrival() == minute) {
                 arrive(visits.get(next++));
             }
-            pool.reviewPower();
+            pool.reviewPower(minute);
             hostMinutes += pool.runningMachines();
         }
-        return new WeekResult(strategy, hostMinutes, visits.size(), waited, longestWait, visits.size() - served);
+        int waited = (int) waits.stream().filter(wait -> wait > 0).count();
+        int longestWait = waits.stream().max(Integer::compare).orElse(0);
+        return new WeekResult(strategy, hostMinutes, visits.size(), waited, longestWait, visits.size() - waits.size());
     }
 
     private void arrive(Visit visit) {
         Optional<Duration> wait = Optional.of(Duration.ofMinutes(MAX_WAIT_MINUTES));
-        Reply reply = pool.apply(new AssignSession(
-                        new UserName("user-" + visit.user()),
-                        SimulatedPool.DESKTOP,
-                        ClientInfo.UNKNOWN,
-                        List.of(),
-                        wait))
+        Reply reply = pool.apply(
+                        visit.arrival(),
+                        new AssignSession(
+                                new UserName("user-" + visit.user()),
+                                SimulatedPool.DESKTOP,
+                                ClientInfo.UNKNOWN,
+                                List.of(),
+                                wait))
                 .reply();
         if (reply instanceof Granted grant) {
-            logOn(visit, grant);
+            logOn(visit.arrival(), visit, grant);
         } else if (reply instanceof Answer.Queued queued) {
             waiting.put(queued.entry(), visit);
         }
     }
 
-    private void admit() {
+    private void admit(int minute) {
         if (waiting.isEmpty()) {
             return;
         }
         List<QueueEntryId> ids = List.copyOf(waiting.keySet());
         for (int from = 0; from < ids.size(); from += KeepWaiting.MAX) {
-            pool.apply(new KeepWaiting(ids.subList(from, Math.min(ids.size(), from + KeepWaiting.MAX))));
+            pool.apply(minute, new KeepWaiting(ids.subList(from, Math.min(ids.size(), from + KeepWaiting.MAX))));
         }
         int before;
         do {
             before = waiting.size();
-            endWaits(pool.apply(new ExpireQueue(1)));
-            endWaits(pool.apply(new AdmitNext(SimulatedPool.POOL)));
+            endWaits(minute, pool.apply(minute, new ExpireQueue(1)));
+            endWaits(minute, pool.apply(minute, new AdmitNext(SimulatedPool.POOL)));
         } while (waiting.size() < before);
     }
 
-    private void endWaits(Outcome outcome) {
+    private void endWaits(int minute, Outcome outcome) {
         for (Event event : outcome.events()) {
             if (event instanceof Event.QueueLeft left) {
                 Visit visit = Objects.requireNonNull(waiting.remove(left.entry().id()));
                 if (left.outcome() instanceof Granted grant) {
-                    waited++;
-                    longestWait = Math.max(longestWait, minute - visit.arrival());
-                    logOn(visit, grant);
+                    logOn(minute, visit, grant);
                 }
             }
         }
     }
 
-    private void logOn(Visit visit, Granted grant) {
-        served++;
-        pool.logOn(grant);
+    private void logOn(int minute, Visit visit, Granted grant) {
+        waits.add(minute - visit.arrival());
+        pool.logOn(minute, grant);
         sessions.computeIfAbsent(grant.host(), host -> new ArrayList<>()).add(grant);
         logOffs.computeIfAbsent(minute + visit.minutes(), time -> new ArrayList<>())
                 .add(grant);
     }
 
-    private void logOff() {
+    private void logOff(int minute) {
         SortedMap<HostId, List<Granted>> changed = new TreeMap<>();
         for (Granted grant : Objects.requireNonNullElse(logOffs.remove(minute), List.<Granted>of())) {
             List<Granted> onHost = Objects.requireNonNull(sessions.get(grant.host()));
             onHost.remove(grant);
             changed.put(grant.host(), onHost);
         }
-        changed.forEach(pool::report);
+        changed.forEach((host, left) -> pool.report(minute, host, left));
     }
 }

@@ -34,6 +34,7 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.model.session.Decision;
 import io.usher.core.placement.Ranking;
 import io.usher.core.state.answer.RememberedAnswer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -190,9 +191,9 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return stored().decisions.all();
     }
 
-    /** The latest decisions that were made after that time, in order of position. */
-    default Collection<Decision> decisionsAfter(LogTime time) {
-        return stored().decisions.after(time);
+    /** The latest decisions that are younger than that, in order of position. */
+    default Collection<Decision> decisionsYoungerThan(Duration age, LogTime now) {
+        return stored().decisions.youngerThan(age, now);
     }
 
     /**

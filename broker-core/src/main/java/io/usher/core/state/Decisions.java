@@ -5,6 +5,7 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,13 +51,13 @@ final class Decisions {
                 .toList();
     }
 
-    /** The latest ones that were made after that time, in order of position. Costs no more than their number. */
-    List<Decision> after(LogTime time) {
+    /** The latest ones that are younger than that, in order of position. Costs no more than their number. */
+    List<Decision> youngerThan(Duration age, LogTime now) {
         List<Decision> found = new ArrayList<>();
         for (Deque<Decision> kind : List.of(others, reconnects)) {
             for (Iterator<Decision> newestFirst = kind.descendingIterator(); newestFirst.hasNext(); ) {
                 Decision decision = newestFirst.next();
-                if (!decision.time().isAfter(time)) {
+                if (!decision.time().plus(age).isAfter(now)) {
                     break;
                 }
                 found.add(decision);

@@ -84,7 +84,8 @@ class OutputTest {
                 .isEqualTo(
                         "NAME    METHOD          HOSTS  SESSIONS  SEATS  COUNTERS  SEAT-COST  ONE-PER-USER  RECONNECT"
                                 + "  USER-LIMIT  SHARING  DEDICATED  PRELAUNCH  UNBOUND-AFTER  MIN-OPEN  HOST-WEIGHT  MAX-PER-HOST"
-                                + "  PENDING-LIMIT  TICKET  AUTOSCALE  ROUTES  LINGER"
+                                + "  PENDING-LIMIT  TICKET  AUTOSCALE  AUTO-POWER  POWER-SCHEDULE  START-TIMEOUT"
+                                + "  RESET-AFTER-LOG-OFF  STOP-AGENTLESS  ROUTES  LINGER"
                                 + "  DISCONNECTED  ETAG  DESCRIPTION");
     }
 
@@ -159,8 +160,8 @@ class OutputTest {
                         .build());
 
         assertThat(Run.against(broker, "pool", "get", "lab").out())
-                .startsWith("NAME           lab\nMETHOD         round-robin\n")
-                .contains("TICKET         30s\n");
+                .startsWith("NAME                 lab\nMETHOD               round-robin\n")
+                .contains("TICKET               30s\n");
     }
 
     @Test

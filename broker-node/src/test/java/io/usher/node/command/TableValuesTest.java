@@ -75,7 +75,7 @@ class TableValuesTest {
                         .build());
 
         assertThat(Run.against(broker, "pool", "get", "office").out())
-                .contains("SEAT-COST      0.125 processors, 340.0 MiB, disk 0.10, licences 2.00\n");
+                .contains("SEAT-COST            0.125 processors, 340.0 MiB, disk 0.10, licences 2.00\n");
     }
 
     @Test

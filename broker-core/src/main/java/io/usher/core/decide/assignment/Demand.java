@@ -54,7 +54,7 @@ public record Demand(
 
     private static Stream<Demand> refused(BrokerView view, LogTime now) {
         SortedMap<UserName, Decision> latest = new TreeMap<>(Comparator.comparing(view.names()::user));
-        for (Decision decision : view.decisionsAfter(now.plus(REFUSAL_COUNTS.negated()))) {
+        for (Decision decision : view.decisionsYoungerThan(REFUSAL_COUNTS, now)) {
             if (isWithoutHost(decision) || !latest.isEmpty()) {
                 latest.compute(decision.user(), (user, before) -> isWithoutHost(decision) ? decision : null);
             }

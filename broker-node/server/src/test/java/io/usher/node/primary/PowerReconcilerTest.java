@@ -292,6 +292,10 @@ class PowerReconcilerTest {
         until(power::isIdle);
         assertThat(kvm.calls).isEmpty();
         settleAfter(PowerJob.POLL);
+        assertThat(kvm.calls).containsExactly("stop h1");
+        // The core cannot know that the first permit went unused, so it waits for the end of the second.
+        assertThat(state("h1")).isEqualTo(PowerState.STOPPING);
+        settleAfter(TIMEOUT.multipliedBy(2));
         assertThat(state("h1")).isEqualTo(PowerState.OFF);
     }
 
@@ -327,15 +331,19 @@ class PowerReconcilerTest {
         PowerReconciler next = new PowerReconciler(new LocalTerm(site.broker), site.broker, site.clock(), drivers);
         next.tick();
         until(next::isIdle);
-        order(PowerAction.START, "h1");
-        next.tick();
-        until(next::isIdle);
         assertThat(kvm.calls).containsExactly("stop h1", "stop h1");
+        assertThat(site.broker
+                        .apply(new ControlHostPower(new HostId("h1"), PowerAction.START))
+                        .reply())
+                .isInstanceOf(Refusal.class);
 
         site.elapse(TIMEOUT.multipliedBy(2));
         next.tick();
         until(next::isIdle);
-        assertThat(kvm.calls).endsWith("start h1");
+        order(PowerAction.START, "h1");
+        next.tick();
+        until(next::isIdle);
+        assertThat(kvm.calls).containsExactly("stop h1", "stop h1", "stop h1", "start h1");
     }
 
     @Test
