@@ -2,6 +2,7 @@ package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -21,6 +22,7 @@ import io.usher.proto.v1.BrokerServiceGrpc;
 import io.usher.proto.v1.GetSiteResponse;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PromoteBrokerRequest;
+import io.usher.proto.v1.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -90,14 +92,22 @@ class UpgradeIT {
         if (earlier.hasLowerLevel()) {
             goesBackInVain(cluster, earlier);
         }
-        // Earlier releases do not have this field.
-        Result result = run.finish(
-                session -> session.toBuilder().clearRunningResources().build());
+        Result result = run.finish(UpgradeIT::withoutNewFields);
         assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
         assertThat(result.coverage().unknown() + result.coverage().notDone())
                 .as("failed calls of %s", result.coverage())
                 .isZero();
+    }
+
+    /** Removes the fields that earlier releases do not have. */
+    private static Message withoutNewFields(Message object) {
+        if (object instanceof Session session) {
+            return session.toBuilder().clearRunningResources().build();
+        }
+        return object instanceof Pool pool
+                ? pool.toBuilder().clearStopDelay().clearStartTimeout().build()
+                : object;
     }
 
     private static void keepsItsLevel(TestCluster cluster, EarlierRelease earlier) throws IOException {

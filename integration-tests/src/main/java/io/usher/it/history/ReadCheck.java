@@ -51,7 +51,7 @@ final class ReadCheck {
     }
 
     /** Compares with the site as it is after the revision that the read states. */
-    static List<Violation> compare(Operation read, ReplayedSite site, UnaryOperator<Session> comparable) {
+    static List<Violation> compare(Operation read, ReplayedSite site, UnaryOperator<Message> comparable) {
         Message answer = answer(read);
         if (answer instanceof GetSessionResponse get) {
             Optional<Session> expected = site.session(get.getSession().getName());

@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.usher.core.model.LogPosition;
 import io.usher.it.client.CallOutcome;
 import io.usher.proto.v1.ResponseHeader;
-import io.usher.proto.v1.Session;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,14 +28,14 @@ public final class WitnessCheck {
     static final String FAULT = "a broker reported a defect";
 
     private final CommittedLog log;
-    private final UnaryOperator<Session> comparable;
+    private final UnaryOperator<Message> comparable;
     private final List<Violation> violations = new ArrayList<>();
     /** The positions of each request in the log, each with the expected answer. */
     private final Map<String, NavigableMap<LogPosition, ExpectedAnswer>> byRequest = new LinkedHashMap<>();
     /** The expected answer of each command. */
     private final Map<LogPosition, ExpectedAnswer> byPosition = new TreeMap<>();
 
-    private WitnessCheck(CommittedLog log, UnaryOperator<Session> comparable) {
+    private WitnessCheck(CommittedLog log, UnaryOperator<Message> comparable) {
         this.log = log;
         this.comparable = comparable;
     }
@@ -49,9 +48,9 @@ public final class WitnessCheck {
     /**
      * The same for a site with brokers of several releases.
      *
-     * @param comparable removes the fields of a session that not all of them send
+     * @param comparable removes the fields that not all of them send
      */
-    public static List<Violation> check(History history, CommittedLog log, UnaryOperator<Session> comparable) {
+    public static List<Violation> check(History history, CommittedLog log, UnaryOperator<Message> comparable) {
         WitnessCheck check = new WitnessCheck(log, comparable);
         List<ObservedChange> changes = check.replay(history.operations());
         check.compareAnswers(history.operations());
@@ -150,7 +149,7 @@ public final class WitnessCheck {
                     .map(ResponseHeader::getRevision)
                     .filter(revision -> isUpdate(operation) ? revision < index : revision != index)
                     .isEmpty();
-            return here && comparable(bodyOf(answered.answer())).equals(comparable(done.body()));
+            return here && comparable.apply(bodyOf(answered.answer())).equals(comparable.apply(done.body()));
         }
         if (operation.outcome() instanceof CallOutcome.Refused<?> refused
                 && expected instanceof ExpectedAnswer.Refused because) {
@@ -166,10 +165,6 @@ public final class WitnessCheck {
                 .method()
                 .substring(operation.method().lastIndexOf('/') + 1)
                 .startsWith("Update");
-    }
-
-    private Message comparable(Message body) {
-        return body instanceof Session session ? comparable.apply(session) : body;
     }
 
     private static Message bodyOf(Message answer) {

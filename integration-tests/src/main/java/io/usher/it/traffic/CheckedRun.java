@@ -1,5 +1,6 @@
 package io.usher.it.traffic;
 
+import com.google.protobuf.Message;
 import io.usher.it.client.Endpoint;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
@@ -17,7 +18,6 @@ import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.ReadConsistency;
-import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,7 +110,7 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** The same for brokers of several releases: {@code comparable} removes the fields that not all of them send. */
-    public Result finish(UnaryOperator<Session> comparable) {
+    public Result finish(UnaryOperator<Message> comparable) {
         long committed = cluster.awaitEqualDigests();
         lookOnceMore();
         watchers.forEach(watcher -> Waiting.until("something that a watch shows", LIMIT, watcher::hasSeenAny));
@@ -129,7 +129,7 @@ public final class CheckedRun implements AutoCloseable {
         return check(LogReader.readAll(keeper.segments()), UnaryOperator.identity());
     }
 
-    private Result check(CommittedLog log, UnaryOperator<Session> comparable) {
+    private Result check(CommittedLog log, UnaryOperator<Message> comparable) {
         List<WatchRecord> watched = watchers.stream().map(Watcher::record).toList();
         History history = new History(
                 recorder.operations(),
