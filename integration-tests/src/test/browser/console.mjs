@@ -16,6 +16,12 @@ const dialog = (page) => page.getByRole("dialog");
 const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
 const visit = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
 
+// Without the notice of the last change, which would cover a part of the page.
+async function takePicture(page, name) {
+  await page.locator("#done").evaluate((notice) => notice.replaceChildren());
+  await page.screenshot({ path: `target/pictures/console-${name}.png` });
+}
+
 async function confirm(page, verb) {
   await dialog(page).getByRole("button", { name: verb, exact: true }).click();
   await dialog(page).waitFor({ state: "hidden" });
@@ -91,7 +97,7 @@ async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await search(page, "zoe");
   await page.getByText(/^No session: a filtering rule denies access to the user/).waitFor();
   await page.getByText("denied: no rule of resources/desktop allows it").waitFor();
-  await page.screenshot({ path: "target/pictures/console-user.png" });
+  await takePicture(page, "user");
 
   await visit(page, "Audit log");
   await row(page, "Created pool office").waitFor();
@@ -269,7 +275,7 @@ async function everyPageFitsOnAPhone(page) {
       await page.setViewportSize({ width, height: 640 });
       await page.emulateMedia({ colorScheme });
       await fits(`${name} in ${width}`);
-      await page.screenshot({ path: `target/pictures/console-${name.toLowerCase().replace(" ", "-")}-${width}.png` });
+      await takePicture(page, `${name.toLowerCase().replace(" ", "-")}-${width}`);
     }
   }
   await search(page, "x".repeat(200));
