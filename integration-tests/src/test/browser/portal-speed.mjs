@@ -9,9 +9,14 @@ import { slowLine } from "./slow-line.mjs";
 
 const [ROUNDS, KEYS, WATCHED_SECONDS] = [5, 6, 3];
 const HOME_LINE = { megabits: 20, roundTrip: 40 };
+const LETTER = { key: "x", code: "KeyX", windowsVirtualKeyCode: 88 };
+const BACKSPACE = { key: "Backspace", code: "Backspace", windowsVirtualKeyCode: 8 };
 
 // Runs in each page before its scripts.
 function watch() {
+  addEventListener("keydown", (event) => globalThis.onKey?.(event), true);
+  // Nobody would answer the question before the page is left.
+  addEventListener("beforeunload", (event) => event.stopImmediatePropagation());
   const canvas = () => document.querySelector("iron-remote-desktop")?.shadowRoot.querySelector("canvas");
   globalThis.look = (...area) => new Uint32Array(canvas().getContext("2d").getImageData(...area).data.buffer);
   const poll = setInterval(() => {
@@ -23,15 +28,25 @@ function watch() {
   }, 10);
 }
 
-// Runs in the page: the time from a key to a change in the line of the prompt.
-async function timeKey(code) {
+// Runs in the page: the time from the next key to a change in the line of the prompt.
+async function timeNextKey() {
   const line = () => globalThis.look(70, 160, 600, 24);
-  const [before, start] = [line(), performance.now()];
-  ["keydown", "keyup"].forEach((type) => dispatchEvent(new KeyboardEvent(type, { code })));
+  const before = line();
+  const { timeStamp } = await new Promise((resolve) => { globalThis.onKey = resolve; });
   while (line().every((pixel, at) => pixel === before[at])) {
+    if (performance.now() - timeStamp > 10_000) {
+      throw new Error("the key did not change the picture");
+    }
     await new Promise((resolve) => setTimeout(resolve));
   }
-  return performance.now() - start;
+  return performance.now() - timeStamp;
+}
+
+async function timeKey(page, key) {
+  const time = page.evaluate(timeNextKey);
+  await pause(100);
+  await Promise.all(["keyDown", "keyUp"].map((type) => page.send("Input.dispatchKeyEvent", { type, ...key })));
+  return time;
 }
 
 // Runs in the page: how often a second the screen shows another picture.
@@ -74,8 +89,7 @@ async function measure(page, port) {
   await pause(1_000);
   const keys = [];
   while (keys.length < KEYS) {
-    keys.push(await page.evaluate(timeKey, keys.length % 2 ? "Backspace" : "KeyX"));
-    await pause(100);
+    keys.push(await timeKey(page, keys.length % 2 ? BACKSPACE : LETTER));
   }
   const flag = join(site.homes[0], "alice", "moving");
   writeFileSync(flag, "1");

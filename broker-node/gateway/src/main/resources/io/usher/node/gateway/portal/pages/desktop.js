@@ -148,7 +148,7 @@ async function connect({ launch, blocked = [] }) {
       opening = Opening.ofLink(link);
     };
     lift();
-    screen.focusScreen();
+    screen.focusNewScreen();
     setTimeout(onChange, LOGON);
   };
   const reason = await screen.showDesktop(

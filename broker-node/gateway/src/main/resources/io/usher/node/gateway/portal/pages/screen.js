@@ -63,6 +63,11 @@ export function focusScreen() {
   view.focus();
 }
 
+// A hidden screen cannot take the focus, and the client shows it only after the task in which it has connected.
+export function focusNewScreen() {
+  setTimeout(focusScreen);
+}
+
 export function hasFocus() {
   return document.activeElement === view;
 }

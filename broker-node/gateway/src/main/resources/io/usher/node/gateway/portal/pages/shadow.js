@@ -3,7 +3,7 @@ import { Refusal, call } from "./api.js";
 import { setTitle } from "./branding.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
-import { focusScreen, showDesktop } from "./screen.js";
+import { focusNewScreen, showDesktop } from "./screen.js";
 
 const NOT_SHARED = "The screen can’t be shared";
 /** @type {Record<string, [string, string]>} */
@@ -65,7 +65,7 @@ function show({ launch, user }) {
       required("name").textContent = control ? `Controlling ${user}’s session` : `Watching ${user}’s session`;
       required("stop").hidden = false;
       lift();
-      focusScreen();
+      focusNewScreen();
     }
   });
 }
