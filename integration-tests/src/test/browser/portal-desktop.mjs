@@ -34,8 +34,13 @@ async function work(page) {
     await signIn(page, "alice", site.initialPassword);
     await changePassword(page, site.passwords.alice, "You must choose a longer password");
   });
-  await step("she clicks, and types without a second logon", async () => {
-    await open(page);
+  await step("she opens her desktop by keyboard, and types without a second logon", async () => {
+    // A pointer over the desktop would give it the focus.
+    await page.mouse.move(0, 0);
+    await page.getByRole("link", { name: "Office desktop" }).press("Enter");
+    await awaitTerminal(page);
+    await until("the desktop has the focus", () =>
+      page.evaluate(() => document.activeElement.matches("iron-remote-desktop")));
     assert.equal(await run(page, "alice", "id -un"), "alice");
     shell = await run(page, "alice", "echo $(hostname) $$");
   });

@@ -86,6 +86,8 @@ async function measure(page, port) {
     return Date.now();
   });
   const picture = await awaitInPage(page, "the desktop is shown", () => globalThis.shownAt) - clicked;
+  // In earlier releases, only the pointer gives the desktop the focus.
+  await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", x: 900, y: 200 });
   await pause(1_000);
   const keys = [];
   while (keys.length < KEYS) {
