@@ -40,8 +40,8 @@ export async function startChromium(flags) {
       return (await send("Runtime.evaluate", { expression, awaitPromise: true, returnByValue: true })).result.value;
     },
     async close() {
-      browser.kill();
-      await once(browser, "exit");
+      // After a signal, the browser's child processes would still write to the profile.
+      await Promise.all([once(browser, "close"), command("Browser.close")]);
       rmSync(profile, { recursive: true, maxRetries: 10 });
     }
   };
