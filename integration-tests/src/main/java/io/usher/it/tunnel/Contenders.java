@@ -82,7 +82,7 @@ final class Contenders implements AutoCloseable {
     private SSLContext createCertificate() throws IOException, GeneralSecurityException {
         Duration day = Duration.ofDays(1);
         Authority authority = Authority.create("bench", Instant.now(), day);
-        Holder server = new Holder("server", List.of(), List.of("127.0.0.1"));
+        Holder server = new Holder("server", List.of(), List.of("127.0.0.1", "localhost"));
         PemFiles.write(folder, "server", authority.issue(server, Purpose.SERVER, Instant.now(), day));
         PemFiles.writeCertificate(
                 folder.resolve("ca.crt"), authority.credentials().certificate());
