@@ -7,6 +7,8 @@ import io.usher.client.SiteClient;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
@@ -25,18 +27,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client library sends assignments on a stream while its broker dies. */
 @Timeout(480)
 @Tag("smoke")
+@Stories
 class AssignmentStreamIT {
 
     private static final int USERS = 2_000;
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    AssignmentStreamIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void everyRequestIsAnsweredAndCarriedOutOnceWhenThePrimaryIsKilledInTheMiddleOfAStream() {

@@ -9,6 +9,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
@@ -28,17 +30,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A site is lost with all its brokers, and goes on from a backup; or with most of them, and goes on from the last. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class BackupIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int USERS = 20;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    BackupIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void bringsUsersBackToTheirSessionsInASiteThatIsRestoredFromABackupOfABusyOne() {

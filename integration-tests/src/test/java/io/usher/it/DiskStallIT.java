@@ -7,6 +7,8 @@ import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.proto.v1.BrokerStatus;
 import java.time.Duration;
@@ -16,18 +18,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The disk of the primary hangs: it neither fails nor goes on. */
 @Tag("alone")
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class DiskStallIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ROUNDS = Integer.getInteger("usher.test.disk-stalls", 3);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    DiskStallIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void theOthersGoOnWithoutAFailedCallAndTheBrokerIsBackWhenItsDiskIs() {

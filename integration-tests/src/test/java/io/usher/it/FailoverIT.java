@@ -6,6 +6,8 @@ import io.usher.it.client.AccessStream;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -18,10 +20,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Brokers die, stop and come back while people work. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class FailoverIT {
 
     private static final HostFleet.Shape SIX_HOSTS = new HostFleet.Shape(6, Farm.POOL, 5);
@@ -30,8 +32,11 @@ class FailoverIT {
     /** Logons that take people longer than brokers wait for each other. */
     private static final int MORE_THAN_A_TIMEOUT = 100;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    FailoverIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void keepsEveryPromiseWhenPrimaryAndSecondariesAreKilled() {

@@ -7,6 +7,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.plant.Plant;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,10 +16,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Brokers of this release and of one to come, which supports a feature level more, in one site. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class FeatureLevelIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -25,8 +27,11 @@ class FeatureLevelIT {
     private static final int NOW = FeatureLevel.highest().value();
     private static final int NEXT = NOW + 1;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    FeatureLevelIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void aSiteUsesWhatANewReleaseBringsOnceEveryBrokerRunsItAndNoneGoesBack() throws IOException {

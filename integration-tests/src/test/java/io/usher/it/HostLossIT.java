@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.history.Stay;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
@@ -27,22 +29,25 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A host falls off the network with users on it, or loses the only broker that it was set up with. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class HostLossIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration HOST_LEASE = Duration.ofSeconds(3);
     private static final Duration LOST_AFTER = Duration.ofSeconds(5);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
 
     private TestCluster cluster;
     private CheckedRun run;
     private RecordingClient client;
+
+    HostLossIT(Workspace site) {
+        this.site = site;
+    }
 
     @BeforeEach
     void threeBrokersAndAFarm() {

@@ -11,6 +11,8 @@ import io.usher.it.cluster.Membership;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.proto.v1.AddBrokerResponse;
 import io.usher.proto.v1.AddBrokerResponse.State;
@@ -27,18 +29,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Brokers come and go while people work. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Stories
 class MembershipIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int REMOVED = 71;
     private static final int KILLED = 137;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    MembershipIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void growsFromOneToFiveAndShrinksToThreeWithoutAFailedCall() {

@@ -8,6 +8,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
@@ -25,17 +27,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The primary is killed when somebody has just been told, before it can write that down. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class NotificationIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
 
     @TempDir
     private Path directory;
@@ -44,7 +45,8 @@ class NotificationIT {
     private final AtomicReference<Runnable> uponTheFirst = new AtomicReference<>(() -> {});
     private final HttpServer receiver;
 
-    NotificationIT() throws IOException {
+    NotificationIT(Workspace site) throws IOException {
+        this.site = site;
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", this::take);
         receiver.start();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -26,10 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The site has no primary for a while, and its hosts run on with their users. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class OutageIT {
 
     private static final int HOSTS = 12;
@@ -39,8 +41,11 @@ class OutageIT {
     /** What brokers give agents to come back. */
     private static final Duration RETURN = Duration.ofMinutes(1);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    OutageIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void losesNoHostAndNoSessionWhenThereWasNoPrimaryForLong() {

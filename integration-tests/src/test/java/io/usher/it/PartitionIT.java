@@ -7,6 +7,8 @@ import io.usher.it.cluster.LinkState;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -27,10 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The network between brokers fails, without anybody being told. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class PartitionIT {
 
     private static final Duration SHORT = Duration.ofSeconds(4);
@@ -38,12 +40,15 @@ class PartitionIT {
     /** For what takes some two seconds when nothing else is done on the machine. */
     private static final Duration SOON = Duration.ofSeconds(5);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
 
     private TestCluster cluster;
     private CheckedRun run;
     private Workload people;
+
+    PartitionIT(Workspace site) {
+        this.site = site;
+    }
 
     @BeforeEach
     void peopleAtWorkOnThreeBrokers() {

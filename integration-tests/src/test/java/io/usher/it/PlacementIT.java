@@ -7,6 +7,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -29,20 +31,23 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Desktops of one's own, shared and prelaunched sessions, labels, zones, and counters that agents read: set up with the
  * command line, on agents in processes of their own, and all of it the same after the primary was killed.
  */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class PlacementIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String EAST = "10.1.0.7";
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    PlacementIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void keepsDesktopsSessionsLabelsAndCountersOverTheDeathOfThePrimary() throws IOException {

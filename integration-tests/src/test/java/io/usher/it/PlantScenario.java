@@ -6,6 +6,7 @@ import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.history.Violation;
 import io.usher.it.plant.Plant;
 import io.usher.it.traffic.CheckedRun;
@@ -41,7 +42,7 @@ final class PlantScenario {
     }
 
     /** Plays it and returns what the checker says. */
-    Result play(SiteExtension site, Optional<Plant> planted) {
+    Result play(Workspace site, Optional<Plant> planted) {
         ClusterBuilder builder = description();
         planted.ifPresent(bug -> builder.withJvmOptions(bug.jvmOption()));
         TestCluster started = site.start(builder);

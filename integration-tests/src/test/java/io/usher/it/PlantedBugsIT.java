@@ -3,6 +3,8 @@ package io.usher.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.cluster.ServerProcess;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.plant.Plant;
 import io.usher.it.plant.PlantAgent;
 import io.usher.it.traffic.CheckedRun.Result;
@@ -11,7 +13,6 @@ import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,10 +21,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  * one.
  */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class PlantedBugsIT {
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    PlantedBugsIT(Workspace site) {
+        this.site = site;
+    }
 
     @ParameterizedTest
     @EnumSource(

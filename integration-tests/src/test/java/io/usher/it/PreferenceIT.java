@@ -11,6 +11,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.proto.v1.GetPoolRequest;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -20,17 +22,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What administrators set on brokers decides who leads after the primary was killed, and who serves. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class PreferenceIT {
 
     /** Includes the start of a broker on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    PreferenceIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void theHighestPriorityLeadsNextAndAgainWhenItIsBackAndADisabledBrokerNeitherLeadsNorServes() {

@@ -7,6 +7,8 @@ import io.grpc.StatusRuntimeException;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.proto.v1.Broker;
@@ -23,11 +25,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The primary is changed on purpose while people work. */
 @Tag("alone")
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class PromotionIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -35,8 +37,11 @@ class PromotionIT {
     /** Far below an election, which takes a second at least in these tests; the goal is 50 ms on an idle machine. */
     private static final Duration LONGEST_MEDIAN = Duration.ofMillis(400);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    PromotionIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void changesThePrimaryAgainAndAgainWithoutAFailedCallButNotToADeadBroker() {

@@ -12,6 +12,8 @@ import io.usher.it.client.UsherClient;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -38,17 +40,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** People wait for a seat while brokers die. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class QueueIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int WAITING = 6;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    QueueIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void keepsEverybodysPlaceWhenThePrimaryIsKilled() {

@@ -10,6 +10,8 @@ import io.usher.it.cluster.LinkState;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.history.LogKeeper;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
@@ -31,16 +33,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A client that got no answer asks again, elsewhere and much later. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class RetryIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    RetryIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void returnsTheSameAssignmentOnAnotherBrokerWhenTheReplyWasLost() {

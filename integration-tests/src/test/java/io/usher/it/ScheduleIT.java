@@ -8,6 +8,8 @@ import com.google.protobuf.util.Timestamps;
 import io.grpc.MethodDescriptor;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -39,17 +41,20 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The primary is killed in the second in which hosts are to be told something. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Stories
 class ScheduleIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int STEPS = 4;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    ScheduleIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void doesEachStepOnceThoughThePrimaryDiesInTheSameSecond() {

@@ -6,6 +6,8 @@ import io.usher.it.client.UsherClient;
 import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.Farm;
 import io.usher.proto.v1.BalancingMethod;
 import io.usher.proto.v1.CreateFolderRequest;
@@ -22,16 +24,19 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Settings go from one site to another. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Stories
 class SettingsCopyIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    SettingsCopyIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void givesAnotherSiteTheSameSettingsAndFindsNothingToDoTheSecondTime() {

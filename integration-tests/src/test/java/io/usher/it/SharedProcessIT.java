@@ -9,6 +9,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.Farm;
 import io.usher.node.wire.FreePorts;
 import io.usher.node.wire.SiteHeader;
@@ -34,10 +36,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three processes, each of which is a broker of two sites behind one address. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Stories
 class SharedProcessIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -45,11 +47,14 @@ class SharedProcessIT {
     private static final String BRANCH = "branch";
     private static final List<String> JVM = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m");
 
-    @RegisterExtension
-    final SiteExtension extension = new SiteExtension();
+    private final Workspace extension;
 
     private final List<Machine> machines = new ArrayList<>();
     private final List<OsProcess> processes = new ArrayList<>();
+
+    SharedProcessIT(Workspace extension) {
+        this.extension = extension;
+    }
 
     /** The ports of one process: for clients, then two for each site. */
     private record Machine(String id, int port) {

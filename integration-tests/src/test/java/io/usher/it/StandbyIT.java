@@ -7,6 +7,8 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.proto.v1.Broker;
 import io.usher.proto.v1.BrokerServiceGrpc;
@@ -19,16 +21,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A full copy without a vote takes the place of a broker that is gone, while people work. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Stories
 class StandbyIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    StandbyIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void aStandbyGetsTheVoteOfADeadBrokerWhichComesBackAsAStandby() {

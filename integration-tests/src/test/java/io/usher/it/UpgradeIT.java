@@ -12,6 +12,8 @@ import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
@@ -34,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("alone")
 @Tag("upgrade")
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@Stories
 class UpgradeIT {
 
     private static final HostFleet.Shape THREE_HOSTS = new HostFleet.Shape(3, Farm.POOL, 5);
@@ -58,8 +60,11 @@ class UpgradeIT {
     private final Installation present = Installation.ofThisBuild();
     private final List<SteadyCalls.Longest> longest = new ArrayList<>();
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    UpgradeIT(Workspace site) {
+        this.site = site;
+    }
 
     @ParameterizedTest
     @MethodSource("io.usher.it.EarlierRelease#all")

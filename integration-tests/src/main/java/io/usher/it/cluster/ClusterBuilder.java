@@ -100,6 +100,12 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** Sets one key, unless it is set already. */
+    public ClusterBuilder withDefault(String key, String value) {
+        settings.putIfAbsent(key, value);
+        return this;
+    }
+
     /** Sets all of these keys in the configuration of every broker. */
     public ClusterBuilder withAll(Map<String, String> more) {
         settings.putAll(more);

@@ -4,11 +4,12 @@ import static io.usher.it.cluster.TestCluster.aCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.AgentProcess;
-import io.usher.it.SiteExtension;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.node.enrollment.EnrollmentClient;
 import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
 import io.usher.node.enrollment.JoinTokenText;
@@ -32,17 +33,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The console in Chromium, against real brokers. The stories stand in the scripts. */
+@Stories
 class ConsoleIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @RegisterExtension
-    private final SiteExtension site = new SiteExtension();
+    private final Workspace site;
 
     private final String listen = "127.0.0.1:" + FreePorts.next(1);
+
+    ConsoleIT(Workspace site) {
+        this.site = site;
+    }
 
     @BeforeAll
     static void needsABrowser() {

@@ -2,10 +2,11 @@ package io.usher.it.browser;
 
 import static io.usher.it.cluster.TestCluster.aCluster;
 
-import io.usher.it.SiteExtension;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.signin.Nginx;
 import io.usher.it.signin.Slapd;
 import io.usher.it.signin.TestCertificate;
@@ -19,17 +20,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The pages of the portal in Chromium, with real gateways, a broker, OpenLDAP, nginx and an OpenID Connect provider
  * from npm. The story is {@code portal-pages.mjs}.
  */
+@Stories
 class PortalPagesIT {
     private static final String PASSWORD = "correct horse";
 
-    @RegisterExtension
-    private final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    PortalPagesIT(Workspace site) {
+        this.site = site;
+    }
 
     @Test
     void peopleSignInFindTheirTilesWaitForASeatAndReachTheConsoleByRole() throws Exception {

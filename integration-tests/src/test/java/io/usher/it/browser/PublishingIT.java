@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.usher.it.AgentProcess;
-import io.usher.it.SiteExtension;
 import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,16 +19,19 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Publishes applications that are really installed on this machine, with the command line and in Chromium. */
+@Stories
 class PublishingIT {
     private static final Path MOUSEPAD_ICON = Path.of("/usr/share/icons/hicolor/128x128/apps/org.xfce.mousepad.png");
 
-    @RegisterExtension
-    private final SiteExtension site = new SiteExtension();
+    private final Workspace site;
 
     private final String listen = "127.0.0.1:" + FreePorts.next(1);
+
+    PublishingIT(Workspace site) {
+        this.site = site;
+    }
 
     @BeforeAll
     static void needsABrowserAndApplications() {

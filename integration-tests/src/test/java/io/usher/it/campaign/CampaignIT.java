@@ -3,8 +3,9 @@ package io.usher.it.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.usher.it.SiteExtension;
 import io.usher.it.cluster.ClusterBuilder;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.plant.Plant;
 import java.time.Duration;
 import java.util.List;
@@ -13,16 +14,19 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A short campaign finds nothing in this build, and finds the bugs that only a power cut shows. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@Stories
 class CampaignIT {
     /** Its faults are short, some overlap, and it rolls back a secondary under a primary that stays. */
     private static final long SEED = 16256;
 
-    @RegisterExtension
-    final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    CampaignIT(Workspace site) {
+        this.site = site;
+    }
 
     @BeforeEach
     void needsDisksAndClocks() {

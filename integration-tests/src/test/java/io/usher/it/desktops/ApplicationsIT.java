@@ -1,11 +1,12 @@
 package io.usher.it.desktops;
 
-import io.usher.it.SiteExtension;
 import io.usher.it.browser.BrowserScript;
 import io.usher.it.browser.PortalScript;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,19 +19,22 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Published applications on two real xrdp hosts, in Chromium and in xfreerdp. The story is {@code applications.mjs}; it
  * leaves its screenshots in {@code target/pictures}.
  */
 @Tag("desktops")
+@Stories
 class ApplicationsIT {
     private static final LabUser HELP_DESK = LabUser.of("helpdesk", 3);
     private static final List<LabUser> USERS = List.of(LabUser.of("alice", 1), LabUser.of("bob", 2), HELP_DESK);
 
-    @RegisterExtension
-    private final SiteExtension test = new SiteExtension();
+    private final Workspace test;
+
+    ApplicationsIT(Workspace test) {
+        this.test = test;
+    }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)

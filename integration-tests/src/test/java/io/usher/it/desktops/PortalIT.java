@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.usher.it.SiteExtension;
 import io.usher.it.browser.BrowserScript;
 import io.usher.it.browser.PortalScript;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.it.signin.Nginx;
 import io.usher.it.signin.TestCertificate;
 import io.usher.it.signin.TestDirectory;
@@ -32,12 +33,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Real desktops of xrdp in a real Chromium, through two gateways. The story is {@code portal-desktop.mjs}. */
 @Tag("desktops")
+@Stories
 class PortalIT {
     private static final Logger LOG = LoggerFactory.getLogger(PortalIT.class);
 
@@ -50,8 +51,11 @@ class PortalIT {
 
     private static final String INITIAL_PASSWORD = "from the welcome letter";
 
-    @RegisterExtension
-    private final SiteExtension test = new SiteExtension();
+    private final Workspace test;
+
+    PortalIT(Workspace test) {
+        this.test = test;
+    }
 
     private record Stage(
             TestCluster cluster, DesktopLab lab, DesktopSite site, DesktopHost host, DesktopPortals portals) {}

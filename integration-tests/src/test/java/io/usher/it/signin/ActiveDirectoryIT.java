@@ -3,8 +3,9 @@ package io.usher.it.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.usher.it.SiteExtension;
 import io.usher.it.browser.BrowserScript;
+import io.usher.it.fixture.Stories;
+import io.usher.it.fixture.Workspace;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
 import io.usher.node.gateway.directory.Person;
@@ -16,16 +17,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway's clients for directories and for Kerberos, against Samba. */
+@Stories
 class ActiveDirectoryIT {
     private static final String INITIAL = "Welcome-2-Bremen";
     private static final String CHOSEN = "Größer-als-8";
 
-    @RegisterExtension
-    private final SiteExtension site = new SiteExtension();
+    private final Workspace site;
+
+    ActiveDirectoryIT(Workspace site) {
+        this.site = site;
+    }
 
     @TempDir
     private Path folder;

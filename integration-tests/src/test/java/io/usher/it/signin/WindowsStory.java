@@ -3,12 +3,12 @@ package io.usher.it.signin;
 import static io.usher.it.cluster.TestCluster.aCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.it.SiteExtension;
 import io.usher.it.browser.PortalScript;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Workspace;
 import io.usher.node.command.Main;
 import io.usher.node.wire.FreePorts;
 import java.io.ByteArrayInputStream;
@@ -27,12 +27,12 @@ final class WindowsStory {
 
     private static final String PROVIDER_PASSWORD = "known to the provider alone";
 
-    private final SiteExtension site;
+    private final Workspace site;
     private final Samba samba;
     private final TestCluster cluster;
     private final String brokers;
 
-    WindowsStory(SiteExtension site, Samba samba) {
+    WindowsStory(Workspace site, Samba samba) {
         this.site = site;
         this.samba = samba;
         this.cluster = site.start(aCluster().withBrokers(1));
