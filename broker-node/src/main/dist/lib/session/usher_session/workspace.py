@@ -8,6 +8,7 @@ from .environment import Environments
 from .events import Callback, Events
 from .frame import Frame
 from .processes import Environment, Process, stop
+from .sound import start_sound
 
 # Applications wait for the window manager, but not forever: not every one announces itself.
 READY_TIMEOUT = 20.0
@@ -23,6 +24,7 @@ class Workspace:
         self._environments = Environments()
         self._frame: Optional[Frame] = None
         self._desktop: Optional[Process] = None
+        self._sound: list[Process] = []
         self._ready_deadline = 0.0
         # When to look for the window manager next; None unless one is starting.
         self.poll_at: Optional[float] = None
@@ -40,6 +42,7 @@ class Workspace:
         """Makes sure that a window manager is running or starting."""
         if self._frame is None and self._desktop is None:
             self._frame = Frame(self._events, self._environments.login(), self._on_window_manager_exit)
+            self._sound = self._sound or start_sound(self._events, self._environments.login())
             self._await_window_manager()
 
     def start_desktop(self, on_exit: Callable[[int, str, bool], None]) -> None:
@@ -72,6 +75,7 @@ class Workspace:
             stop([self._desktop])
         if self._frame is not None:
             self._frame.close()
+        stop(self._sound)
         self._environments.close()
 
     def _await_window_manager(self) -> None:

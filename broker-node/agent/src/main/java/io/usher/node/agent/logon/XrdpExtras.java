@@ -4,7 +4,6 @@ import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -16,27 +15,53 @@ import java.util.stream.Stream;
  */
 record XrdpExtras(Path root) {
 
-    /** Below a folder of libraries. Older PulseAudio has its version in the name of the folder. */
-    private static final List<String> SOUND_MODULES =
-            List.of("modules/module-xrdp-sink.so", "libpipewire-module-xrdp.so", "libpipewire-module-xrdp-pipewire.so");
-
     /** Looks each time, so that installing a package needs no restart. */
     void describe(PrepareLogonResponse.Builder logon) {
         logon.setLacksFuse(!hasFuse()).setLacksSound(!hasSound());
     }
 
     private boolean hasFuse() {
-        return Files.exists(root.resolve("dev/fuse"))
-                && Stream.of("usr/bin/fusermount", "usr/bin/fusermount3", "bin/fusermount", "bin/fusermount3")
-                        .anyMatch(program -> Files.isExecutable(root.resolve(program)));
+        return Files.exists(root.resolve("dev/fuse")) && hasAnyProgram("fusermount", "fusermount3");
     }
 
+    /**
+     * A module is of no use without its server and the autostart entry that loads it. With both servers installed,
+     * either may be the one that applications play through.
+     */
     private boolean hasSound() {
+        boolean pulseAudio = hasAnyProgram("pulseaudio");
+        boolean pipeWire = hasAnyProgram("pipewire-pulse");
+        return (pulseAudio || pipeWire) && (!pulseAudio || pulseAudioIsReady()) && (!pipeWire || pipeWireIsReady());
+    }
+
+    private boolean pulseAudioIsReady() {
+        return hasAnyModule("modules/module-xrdp-sink.so") && hasAutostart("pulseaudio-xrdp.desktop");
+    }
+
+    private boolean pipeWireIsReady() {
+        return hasAnyModule("libpipewire-module-xrdp.so", "libpipewire-module-xrdp-pipewire.so")
+                && hasAutostart("pipewire-xrdp.desktop")
+                && hasAnyProgram("pw-cli")
+                && hasAnyProgram("wireplumber", "pipewire-media-session");
+    }
+
+    private boolean hasAutostart(String entry) {
+        return Files.exists(root.resolve("etc/xdg/autostart").resolve(entry));
+    }
+
+    private boolean hasAnyProgram(String... names) {
+        return Stream.of("usr/bin", "bin", "usr/local/bin")
+                .flatMap(folder -> Stream.of(names).map(root.resolve(folder)::resolve))
+                .anyMatch(Files::isExecutable);
+    }
+
+    /** Older PulseAudio has its version in the name of its folder. */
+    private boolean hasAnyModule(String... names) {
         return Stream.of("usr/lib", "usr/lib64", "usr/local/lib")
                 .map(root::resolve)
                 .flatMap(libraries -> Stream.concat(Stream.of(libraries), within(libraries, ".*-linux-gnu.*")))
                 .flatMap(libraries -> within(libraries, "(pulse|pipewire).*"))
-                .flatMap(server -> SOUND_MODULES.stream().map(server::resolve))
+                .flatMap(server -> Stream.of(names).map(server::resolve))
                 .anyMatch(Files::exists);
     }
 

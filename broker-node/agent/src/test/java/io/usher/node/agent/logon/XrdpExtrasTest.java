@@ -12,6 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class XrdpExtrasTest {
+    private static final String PULSE_AUDIO = "usr/bin/pulseaudio etc/xdg/autostart/pulseaudio-xrdp.desktop ";
+    private static final String PIPE_WIRE = "usr/bin/pipewire-pulse usr/bin/pw-cli usr/bin/wireplumber"
+            + " etc/xdg/autostart/pipewire-xrdp.desktop"
+            + " usr/lib/x86_64-linux-gnu/pipewire-0.3/libpipewire-module-xrdp.so";
 
     @TempDir
     private Path root;
@@ -28,16 +32,32 @@ class XrdpExtrasTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "usr/lib/pulse-16.1+dfsg1/modules/module-xrdp-sink.so",
-                "usr/lib64/pulseaudio/modules/module-xrdp-sink.so",
-                "usr/lib/x86_64-linux-gnu/pipewire-0.3/libpipewire-module-xrdp.so"
+                PULSE_AUDIO + "usr/lib/pulse-16.1+dfsg1/modules/module-xrdp-sink.so",
+                PULSE_AUDIO + "usr/lib64/pulseaudio/modules/module-xrdp-sink.so",
+                PIPE_WIRE
             })
-    void soundNeedsAModuleOfXrdp(String module) throws IOException {
-        install(module.replace("xrdp", "other"));
-        assertThat(described().getLacksSound()).isTrue();
-
-        install(module);
+    void soundNeedsAServerWithItsModuleAndLoader(String files) throws IOException {
+        installAll(files);
         assertThat(described().getLacksSound()).isFalse();
+
+        for (String file : files.split(" ", -1)) {
+            Files.delete(root.resolve(file));
+            assertThat(described().getLacksSound()).as("without " + file).isTrue();
+            install(file);
+        }
+    }
+
+    @Test
+    void theModuleForPipeWireDoesNotServePulseAudio() throws IOException {
+        installAll(PIPE_WIRE + " usr/bin/pulseaudio");
+
+        assertThat(described().getLacksSound()).isTrue();
+    }
+
+    private void installAll(String files) throws IOException {
+        for (String file : files.split(" ", -1)) {
+            install(file);
+        }
     }
 
     private void install(String file) throws IOException {
