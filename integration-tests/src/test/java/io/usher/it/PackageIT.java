@@ -325,8 +325,9 @@ class PackageIT {
     /** The one package with this ending. */
     private static Path made(String ending) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            List<Path> found =
-                    files.filter(file -> file.toString().endsWith(ending)).toList();
+            List<Path> found = files.filter(file -> file.toString().endsWith(ending))
+                    .filter(file -> !file.getFileName().toString().startsWith("usher-host_"))
+                    .toList();
             assertThat(found).hasSize(1);
             return found.get(0);
         }

@@ -89,7 +89,7 @@ class XrdpFilesTest {
 
         assertThatThrownBy(files().moveAway()::check)
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("apt install ./usher.deb xrdp");
+                .hasMessageContaining("apt install ./usher.deb ./usher-host.deb");
     }
 
     private Path settings() {

@@ -18,8 +18,7 @@ import java.security.SecureRandom;
  */
 public record NewJoinToken(CreateJoinTokenResponse response, String text) {
     /** Installs all that a host needs on Debian or Ubuntu before it can join. */
-    public static final String HOST_INSTALL_COMMAND =
-            "apt install ./usher.deb xrdp xfce4 openbox tint2 wmctrl x11-utils gxmessage";
+    public static final String HOST_INSTALL_COMMAND = "apt install ./usher.deb ./usher-host.deb xfce4";
 
     private static final int SECRET_BYTES = 16;
 
