@@ -2,10 +2,12 @@
 # First process (pid 1) of one machine of the desktop lab, inside its own mount, pid, network, UTS and
 # IPC namespaces. It is started by the Java class LabMachine, never by hand:
 #
-#   desktop-machine.sh host|client|server NAME DIRECTORY SOURCE_TREE
+#   desktop-machine.sh host|client NAME DIRECTORY SOURCE_TREE
+#   desktop-machine.sh server|desktop-server NAME DIRECTORY SOURCE_TREE
 #
-# DIRECTORY holds what this machine must not share with the others: etc/, log/ and home/ of a host. A server has all
-# files for itself, as if it had just been installed, and runs systemd.
+# DIRECTORY holds what this machine must not share with the others: etc/, log/ and home/ of a host. A server boots
+# systemd from a private copy of the root file system that DIRECTORY/system links to. Only a desktop-server starts the
+# services that are installed there.
 # The machine lives as long as standard input stays open. When the lab ends, in whatever way, the
 # kernel closes the pipe, this process ends, and the pid namespace takes every other process with it.
 set -euo pipefail
@@ -57,19 +59,21 @@ start_session_host() {
   xrdp --nodaemon >"$directory/log/xrdp.out" 2>&1 </dev/null &
 }
 
-# A root of its own over that of this machine: what is written there ends with the server.
+# A root of its own over the shared one: what is written there ends with the server.
 mount_own_root() {
-  local root=$1 node
+  local root=$1 node system
+  system="$(readlink "$directory/system")"
   mount -t tmpfs -o size=3g tmpfs "$directory"
   mkdir "$directory"/{upper,work,root}
-  mount -t overlay -o "lowerdir=/,upperdir=$directory/upper,workdir=$directory/work" overlay "$root"
+  mount -t overlay -o "lowerdir=$system,upperdir=$directory/upper,workdir=$directory/work" overlay "$root"
   mount -t proc proc "$root/proc"
   # What is set here and in /sys would hold for the whole machine.
   mount --bind "$root/proc/sys" "$root/proc/sys"
   mount -o remount,bind,ro "$root/proc/sys"
   mount -t sysfs -o ro sysfs "$root/sys"
   mount -t tmpfs -o mode=755,size=1m tmpfs "$root/dev"
-  for node in null zero full random urandom tty; do
+  for node in null zero full random urandom tty fuse; do
+    [[ -e "/dev/$node" ]] || continue
     touch "$root/dev/$node"
     mount --bind "/dev/$node" "$root/dev/$node"
   done
@@ -80,14 +84,15 @@ mount_own_root() {
   mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
   mount -t tmpfs -o mode=755 tmpfs "$root/run"
   mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
-  mkdir -p "$root$source_tree"
-  mount --bind -o ro "$source_tree" "$root$source_tree"
 }
 
-# Leaves the services of this machine out, and what would ask for its devices.
+# Leaves out unwanted services, and what would ask for this machine's devices.
 prepare_systemd() {
   local root=$1 unit
-  rm -rf "$root"/etc/systemd/system/{multi-user,getty,timers,sysinit,sockets}.target.wants "$root"/etc/rc?.d/*
+  rm -rf "$root"/etc/systemd/system/{getty,timers,sysinit}.target.wants
+  if [[ "$role" == server ]]; then
+    rm -rf "$root"/etc/systemd/system/{multi-user,sockets}.target.wants "$root"/etc/rc?.d/*
+  fi
   # Nobody reads the index of manual pages, which every installation would update.
   rm -f "$root/var/lib/man-db/auto-update"
   for unit in systemd-udevd.service systemd-udevd-{control,kernel}.socket systemd-udev-trigger.service getty.target \
@@ -102,7 +107,7 @@ prepare_systemd() {
   # The lab has no name server, so a lookup must fail at once instead of timing out.
   rm -f "$root"/etc/{hosts,resolv.conf}
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$name" >"$root/etc/hosts"
-  # systemd would take the id of D-Bus, which all machines have from this one.
+  # systemd would take the id of D-Bus, which is the same in every copy.
   rm -f "$root/var/lib/dbus/machine-id"
   : >"$root/etc/machine-id"
   : >"$root/etc/fstab"
@@ -110,7 +115,8 @@ prepare_systemd() {
 
 become_server() {
   local root=$directory/root groups
-  groups="$(findmnt --noheadings --first-only --output TARGET --types cgroup2)/usher-lab-$name"
+  # Named after the lab's directory, since labs run side by side. LabServer removes it.
+  groups="$(findmnt --noheadings --first-only --output TARGET --types cgroup2)/$(basename "${directory%/*}")-$name"
   mkdir -p "$groups"
   echo $$ >"$groups/cgroup.procs"
   mount_own_root "$root"
@@ -133,7 +139,7 @@ become_server() {
 
 hostname "$name"
 mount --make-rprivate /
-if [[ "$role" == server ]]; then
+if [[ "$role" == *server ]]; then
   become_server
 fi
 mount -t proc proc /proc

@@ -1,33 +1,20 @@
-// The defenses of a new site, with real PAM and a real desktop: FirstDesktopIT.
+// The defenses of a new site, with real PAM and a real desktop: SiteSecurityStories.
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
-import { newPage, withBrowser } from "./browser.mjs";
+import { awaitScreen, awaitTerminal, open, run, signIn, usher, withPage } from "./installed-site.mjs";
 
-const [program, portal, otherPortal, alicesPassword, bobsPassword] = process.argv.slice(2);
-
-const run = promisify(execFile);
-const usher = (...words) => run(program, [...words, "--timeout=60s"]);
-
-async function signIn(page, address, user, password) {
-  await page.goto(address);
-  await page.getByLabel("User name").fill(user);
-  await page.getByLabel("Password", { exact: true }).fill(password);
-  await page.getByRole("button", { name: "Sign in" }).click();
-}
+const [story, portal, otherPortal, user, password] = process.argv.slice(2);
 
 async function wrongPasswordsCountAcrossPortals(page) {
   for (const address of [portal, otherPortal, portal, otherPortal, portal]) {
-    await signIn(page, address, "bob", "not his password");
+    await signIn(page, address, user, "not the password");
     await page.getByText("Incorrect user name or password.").waitFor();
   }
-  await signIn(page, otherPortal, "bob", bobsPassword);
+  await signIn(page, otherPortal, user, password);
   await page.getByText("Too many sign-in attempts.").waitFor();
 }
 
 async function onlyACodeLeadsToTheDesktop(page) {
-  await usher("security", "update", "--second-factor=required");
-  await signIn(page, portal, "alice", alicesPassword);
+  await signIn(page, portal, user, password);
   await page.getByRole("button", { name: "Use an authenticator app" }).click();
   await page.locator("#qr").waitFor();
   const launch = await page.evaluate(async () => (await fetch("api/launch", {
@@ -38,16 +25,16 @@ async function onlyACodeLeadsToTheDesktop(page) {
   const { stdout: code } = await run("oathtool", ["--totp", "--base32", secret]);
   await page.getByLabel("Six-digit code").fill(code.trim());
   await page.keyboard.press("Enter");
-  await page.getByRole("link", { name: /^terminal/ }).first().click();
-  await awaitScreen(page);
+  await open(page, "terminal");
+  await awaitTerminal(page);
 }
 
-async function awaitScreen(page) {
-  await page.locator("canvas").waitFor();
-  await page.locator("#curtain").waitFor({ state: "hidden" });
-}
-
-async function theDesktopOutlivesTheCa(page, sockets) {
+async function theDesktopOutlivesTheCa(page) {
+  const sockets = [];
+  page.on("websocket", (socket) => sockets.push(socket));
+  await signIn(page, portal, user, password);
+  await open(page, "terminal");
+  await awaitTerminal(page);
   const before = [...sockets];
   assert.match((await usher("ca", "rotate", "--yes")).stderr, /The rotation is done/);
   // Typing changes the picture, and only the host can do that.
@@ -62,18 +49,4 @@ async function theDesktopOutlivesTheCa(page, sockets) {
   await awaitScreen(page);
 }
 
-await withBrowser(async (browser) => {
-  const page = await newPage(browser, { ignoreHTTPSErrors: true });
-  page.setDefaultTimeout(120_000);
-  const sockets = [];
-  page.on("websocket", (socket) => sockets.push(socket));
-  try {
-    await wrongPasswordsCountAcrossPortals(page);
-    await onlyACodeLeadsToTheDesktop(page);
-    await theDesktopOutlivesTheCa(page, sockets);
-  } catch (error) {
-    console.log(await page.locator("body").innerText());
-    throw error;
-  }
-  await usher("security", "update", "--second-factor=off");
-}, ["--no-proxy-server"]);
+await withPage({ wrongPasswordsCountAcrossPortals, onlyACodeLeadsToTheDesktop, theDesktopOutlivesTheCa }[story]);

@@ -88,10 +88,10 @@ public final class DesktopLab implements AutoCloseable {
         return host;
     }
 
-    /** Adds a machine on which nothing was installed yet. */
-    public LabServer addServer(String name) {
+    /** Adds a machine that boots systemd. */
+    LabServer addServer(String name, LabServer.Image image) {
         int number = servers.size() + 1;
-        LabServer server = LabServer.start(sourceTree, name, NETWORK + (50 + number), directory.resolve(name));
+        LabServer server = LabServer.start(sourceTree, name, NETWORK + (50 + number), directory, image);
         servers.add(server);
         plugIn(server.machine(), "server" + number, server.address());
         server.machine().run("ip", "route", "add", "default", "via", NETWORK + "1");

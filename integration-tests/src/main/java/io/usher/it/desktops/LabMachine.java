@@ -34,7 +34,7 @@ final class LabMachine implements AutoCloseable {
      * Starts a machine.
      *
      * @param sourceTree root of the source tree, which the machine shares
-     * @param role host or client
+     * @param role one of those in {@code desktop-machine.sh}
      * @param directory its private files
      * @throws IllegalStateException if it does not start; its log says why
      */
@@ -72,7 +72,23 @@ final class LabMachine implements AutoCloseable {
 
     /** Types a line into a shell, and waits as long for its end as an administrator would. */
     String type(String line) {
-        return LabCommand.run("", inside(List.of("bash", "-c", line)), Duration.ofMinutes(10));
+        List<String> command = new ArrayList<>(shell());
+        command.add(line);
+        return LabCommand.run("", command, Duration.ofMinutes(10));
+    }
+
+    /** Returns the command prefix that runs one line as root, without this machine's variables, such as JAVA_HOME. */
+    List<String> shell() {
+        return inside(List.of(
+                "env",
+                "-i",
+                "--chdir=/root",
+                "HOME=/root",
+                "LANG=C.UTF-8",
+                "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+                "bash",
+                "--norc",
+                "-c"));
     }
 
     /** Runs a program in its network, but with the processes of this machine in view. */

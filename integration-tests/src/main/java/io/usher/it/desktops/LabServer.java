@@ -5,25 +5,37 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * A machine of the lab as it is after a fresh installation: with systemd, and with files of its own, which end with it.
- * It has the programs of this machine, and none of its services.
  */
 public final class LabServer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String REMOVE_GROUPS = """
-            groups="$(findmnt --noheadings --first-only --output TARGET --types cgroup2)/usher-lab-$0"
+            groups="$(findmnt --noheadings --first-only --output TARGET --types cgroup2)/$0"
             [ ! -d "$groups" ] || find "$groups" -depth -type d -exec rmdir {} \\;
             """;
 
+    /**
+     * What a server boots.
+     *
+     * @param root a root file system, which stays unchanged
+     * @param withServices whether the services that are enabled there start, such as xrdp
+     */
+    record Image(Path root, boolean withServices) {
+        static final Image THIS_MACHINE = new Image(Path.of("/"), false);
+    }
+
     private final String name;
+    private final String cgroup;
     private final LabMachine machine;
     private String address;
 
-    private LabServer(String name, String address, LabMachine machine) {
+    private LabServer(String name, String cgroup, String address, LabMachine machine) {
+        this.cgroup = cgroup;
         this.name = name;
         this.address = address;
         this.machine = machine;
@@ -32,25 +44,28 @@ public final class LabServer implements AutoCloseable {
     /**
      * Starts it without a network.
      *
-     * @param directory for its files
+     * @param lab the lab's directory
      */
-    static LabServer start(Path sourceTree, String name, String address, Path directory) {
+    static LabServer start(Path sourceTree, String name, String address, Path lab, Image image) {
+        Path directory = lab.resolve(name);
         try {
-            Files.createDirectories(directory);
+            Files.createSymbolicLink(Files.createDirectories(directory).resolve("system"), image.root());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make " + directory, e);
         }
         Path log = directory.resolveSibling(name + ".out");
-        return new LabServer(name, address, LabMachine.start(sourceTree, "server", name, directory, log));
+        String role = image.withServices() ? "desktop-server" : "server";
+        LabMachine machine = LabMachine.start(sourceTree, role, name, directory, log);
+        return new LabServer(name, lab.getFileName() + "-" + name, address, machine);
     }
 
-    /** Waits until systemd has started everything. */
+    /** Waits until systemd has started everything. Services that need real hardware may fail. */
     void awaitStart() {
         Waiting.until(
                 name + " has started",
                 LIMIT,
                 () -> machine.run("sh", "-c", "systemctl is-system-running || true")
-                        .startsWith("running"));
+                        .matches("(running|degraded)\n"));
     }
 
     /** Name of the machine. */
@@ -82,7 +97,27 @@ public final class LabServer implements AutoCloseable {
      * @throws IllegalStateException if it ended with another status than 0; says what it printed
      */
     public String type(String line) {
-        return machine.type("cd /root && " + line);
+        return machine.type(line);
+    }
+
+    /** Waits for a line that a service has logged since its latest start. */
+    void awaitLog(String service, String text) {
+        String journal = "journalctl _PID=$(systemctl show --value -p MainPID " + service + ")";
+        Waiting.until(
+                service + " on " + name + " logs '" + text + "'",
+                LIMIT,
+                () -> type(journal).contains(text));
+    }
+
+    /** Copies a file from root's home to that on another server. */
+    void copyTo(LabServer other, String file) throws IOException {
+        Files.copy(file("/root/" + file), other.file("/root/" + file), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Runs curl against its own portal, whose CA it trusts. The portal may still be starting. */
+    String fetchFromPortal(String arguments) {
+        return type("curl --fail --silent --show-error --location --retry 6 --retry-all-errors"
+                + " --cacert /var/lib/usher-gateway/portal-ca.crt " + arguments);
     }
 
     /** Powers it off and discards its disk. */
@@ -94,6 +129,6 @@ public final class LabServer implements AutoCloseable {
 
     /** The kernel keeps cgroups after their processes have exited. */
     private void removeGroups() {
-        LabCommand.run(List.of("bash", "-c", REMOVE_GROUPS, name));
+        LabCommand.run(List.of("bash", "-c", REMOVE_GROUPS, cgroup));
     }
 }

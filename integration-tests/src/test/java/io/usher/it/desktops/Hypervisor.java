@@ -10,10 +10,8 @@ import java.util.List;
 /**
  * A server with a systemd-nspawn container and a qemu guest, which brokers control over SSH as {@code power-drivers.md}
  * describes.
- *
- * @param server has the package installed
  */
-record Hypervisor(LabServer server) {
+final class Hypervisor {
     static final String CONTAINER = "vm1";
     static final String GUEST = "guest";
 
@@ -24,15 +22,18 @@ record Hypervisor(LabServer server) {
     private static final String DISK = "/var/lib/guest.qcow2";
     private static final String PACKETS = "/root/wake-on-lan";
 
-    /** The container has the server's /usr, so that a snapshot is small. Its agent waits for a file in SHARED. */
-    private static final String CREATE_CONTAINER = """
+    private static final String CREATE_BRIDGE = """
             ip link add br0 address "$(cat /sys/class/net/eth0/address)" type bridge
             ip address flush dev eth0
             ip link set eth0 master br0
             ip address add $ADDRESS/24 dev br0
             ip link set br0 up
+            """;
+
+    /** The container has the server's /usr, so that a snapshot is small. Its agent waits for a file in SHARED. */
+    private static final String CREATE_CONTAINER = """
             mkdir -p $ROOT/{usr/lib,var/lib,var/log,root,home} /etc/systemd/nspawn
-            mkdir -m 777 $SHARED
+            mkdir -p -m 777 $SHARED
             # It would look in the container's /usr, which is not mounted yet, and fall back to cgroup v1.
             systemctl set-environment SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
             cp -a /etc /bin /sbin /lib* $ROOT
@@ -65,7 +66,7 @@ record Hypervisor(LabServer server) {
     private static final String CREATE_GUEST = """
             getent passwd libvirt-qemu || useradd --system --user-group libvirt-qemu
             groupadd --system --force libvirt
-            useradd --create-home --groups libvirt usher-power
+            getent passwd usher-power || useradd --create-home --groups libvirt usher-power
             mkdir -p /etc/libvirt
             printf '%s\\n' 'unix_sock_group="libvirt"' 'unix_sock_rw_perms="0770"' 'auth_unix_rw="none"' \\
               >/etc/libvirt/libvirtd.conf
@@ -133,20 +134,53 @@ record Hypervisor(LabServer server) {
             systemctl restart --no-block usher-broker
             """;
 
-    /** Starts the container, and leaves the guest off. */
+    private final LabServer server;
+    private boolean isSetUp;
+
+    /** @param server has the package installed */
+    Hypervisor(LabServer server) {
+        this.server = server;
+    }
+
+    LabServer server() {
+        return server;
+    }
+
+    /** Gives the brokers their power drivers, unless they have them. */
     void setUp(List<LabServer> brokers) throws IOException {
-        run(server, CREATE_CONTAINER);
-        run(server, ADMIT_KEY);
-        server.type("systemd-run --unit lab-wake-on-lan socat -u UDP4-RECV:9 CREATE:" + PACKETS);
+        if (isSetUp) {
+            return;
+        }
+        isSetUp = true;
+        run(server, CREATE_BRIDGE + ADMIT_KEY);
+        server.type(
+                "touch " + PACKETS + " && systemd-run --unit lab-wake-on-lan socat -u UDP4-RECV:9 CREATE:" + PACKETS);
         for (LabServer broker : brokers) {
-            Files.copy(server.file("/root/power-key"), broker.file("/root/power-key"));
+            server.copyTo(broker, "power-key");
             run(broker, CONFIGURE_BROKER);
         }
+        // Waits for the restart.
+        brokers.forEach(broker -> broker.type("systemctl start usher-broker"));
+    }
+
+    /** Leaves it off. */
+    void createGuest() throws IOException {
         String sector = BOOT_CODE + "0".repeat(2 * 510 - BOOT_CODE.length()) + "55aa";
         Files.write(server.file("/root/guest.raw"), HexFormat.of().parseHex(sector));
         run(server, CREATE_GUEST);
-        // Waits for the restart.
-        brokers.forEach(broker -> broker.type("systemctl start usher-broker"));
+    }
+
+    void removeGuest() {
+        run(server, "virsh destroy guest; virsh undefine --snapshots-metadata guest; systemctl stop lab-libvirtd");
+    }
+
+    void removeContainer() {
+        run(server, "rm -r $ROOT $ROOT.clean $SHARED");
+    }
+
+    /** Returns once it has booted. */
+    void createContainer() {
+        run(server, CREATE_CONTAINER);
         Waiting.until(
                 "the container has booted",
                 Duration.ofMinutes(2),
@@ -156,7 +190,9 @@ record Hypervisor(LabServer server) {
 
     /** Gives the server its network interface back. */
     void tearDown() {
-        run(server, "systemctl stop ssh 'lab-*'; ip link delete br0; ip address add $ADDRESS/24 dev eth0");
+        if (isSetUp) {
+            run(server, "systemctl stop ssh 'lab-*'; ip link delete br0; ip address add $ADDRESS/24 dev eth0");
+        }
     }
 
     /** @param line has no single quotes */

@@ -1,0 +1,66 @@
+// What the scripts that InstalledSite starts have in common: its portal, its host and its command line.
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { newPage, withBrowser } from "./browser.mjs";
+
+export const run = promisify(execFile);
+
+export const usher = (...words) => run(process.env.LAB_USHER, [...words, "--timeout=60s"]);
+
+// Runs a shell line as root on the host, and returns its output. Further words are $1, $2 and so on.
+export async function onHost(line, ...words) {
+  const [program, ...prefix] = process.env.LAB_HOST_SHELL.split(" ");
+  return (await run(program, [...prefix, line, "bash", ...words], { maxBuffer: 64 << 20 })).stdout.trim();
+}
+
+// The same in a user's session, once that has a panel or task bar.
+export const inSession = (user, line) => onHost('bash -e in-session "$@"', user, line);
+
+// Runs a story with a page and its browser. After a failure it keeps the page's text and picture.
+export function withPage(story, options = {}) {
+  return withBrowser(async (browser) => {
+    const page = await newPage(browser, { ignoreHTTPSErrors: true, ...options });
+    page.setDefaultTimeout(120_000);
+    try {
+      await story(page, browser);
+    } catch (error) {
+      await keepEvidence(page).catch(console.error);
+      throw error;
+    }
+  }, ["--no-proxy-server"]);
+}
+
+async function keepEvidence(page) {
+  console.log(await page.locator("body").innerText(), page.faults);
+  await page.screenshot({ path: process.env.LAB_SCREENSHOT });
+}
+
+export async function signIn(page, portal, user, password) {
+  await page.goto(portal);
+  await page.getByLabel("User name").fill(user);
+  await page.getByLabel("Password", { exact: true }).fill(password);
+  await page.getByRole("button", { name: "Sign in" }).click();
+}
+
+export async function open(page, title) {
+  await page.getByRole("link", { name: title, exact: true }).click();
+  await awaitScreen(page);
+}
+
+export async function awaitScreen(page) {
+  await page.locator("canvas").waitFor();
+  await page.locator("#curtain").waitFor({ state: "hidden" });
+}
+
+export const awaitTerminal = (page) => page.waitForFunction(showsMaximizedTerminal, null, { polling: 250 });
+
+// Runs in the page: whether a white terminal fills the session, down to its right edge.
+function showsMaximizedTerminal() {
+  const canvas = document.querySelector("iron-remote-desktop")?.shadowRoot?.querySelector("canvas");
+  if (!canvas?.width || !document.querySelector("#curtain").hidden) {
+    return false;
+  }
+  const context = new OffscreenCanvas(10, 10).getContext("2d");
+  context.drawImage(canvas, 0, 0, 10, 10);
+  return context.getImageData(9, 7, 1, 1).data.every((value) => value > 240);
+}

@@ -1,0 +1,85 @@
+package io.usher.it.desktops;
+
+import static java.util.Objects.requireNonNull;
+
+import io.usher.it.cluster.Installation;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Boots lab servers with Usher's packages in root's home, and types the manual's commands on them. */
+final class InstalledMachines {
+    /** The release of Debian on brokers and host: trixie or bookworm. */
+    static final String DEBIAN = System.getProperty("usher.lab.debian", "trixie");
+
+    static final Path SOURCE_TREE = Path.of(System.getProperty("usher.source"));
+
+    private final Map<String, LabServer> servers = new LinkedHashMap<>();
+    private final DesktopLab lab;
+    private final Path folder;
+    private final Path debian;
+
+    InstalledMachines(DesktopLab lab, Path folder) {
+        this.lab = lab;
+        this.folder = folder;
+        // The path follows any progress messages.
+        List<String> printed = LabCommand.run(
+                        "", List.of(SOURCE_TREE + "/scripts/lab-root", DEBIAN), Duration.ofMinutes(30))
+                .lines()
+                .toList();
+        debian = Path.of(printed.get(printed.size() - 1));
+        String build = Installation.ofThisBuild().home().toString();
+        LabCommand.run(List.of(SOURCE_TREE + "/scripts/package", "--installation", build, "--out", folder.toString()));
+    }
+
+    LabServer bootDebian(String name, boolean withServices) throws IOException {
+        return boot(name, new LabServer.Image(debian, withServices));
+    }
+
+    LabServer boot(String name, LabServer.Image image) throws IOException {
+        LabServer server = lab.addServer(name, image);
+        servers.put(name, server);
+        for (String deb : List.of("usher", "usher-host")) {
+            try (DirectoryStream<Path> built = Files.newDirectoryStream(folder, deb + "_*.deb")) {
+                Files.copy(built.iterator().next(), server.file("/root/" + deb + ".deb"));
+            }
+        }
+        return server;
+    }
+
+    /** Runs a line on the machine that a prompt of the manual names, and adds it to {@code commands.txt}. */
+    String type(String machine, String line) throws IOException {
+        // apt may ask to continue. The class archive is created at nice 19, and would starve beside other tests.
+        String typed = (line.startsWith("apt") ? "echo y | nice -n -19 " : "") + line;
+        String output = machine.equals(ManualCommand.WORKSTATION)
+                ? onWorkstation(typed)
+                : requireNonNull(servers.get(machine)).type("export USHER_TIMEOUT=60s && " + typed);
+        Files.writeString(
+                folder.resolve("commands.txt"),
+                machine + ": " + line + "\n" + output + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        return output;
+    }
+
+    String onWorkstation(String line) {
+        Path bin = Installation.ofThisBuild().home().resolve("bin");
+        return lab.typeOnClient("cd && export USHER_TIMEOUT=60s PATH=" + bin + ":$PATH && " + line);
+    }
+
+    void saveLogs() throws IOException {
+        String logs = "shopt -s nullglob; ps axfu; journalctl --no-pager;"
+                + " tail -n 200 /var/log/xrdp*.log /home/*/.xsession-errors";
+        for (LabServer server : servers.values()) {
+            if (server.machine().isAlive()) {
+                Files.writeString(folder.resolve(server.name() + ".log"), server.type(logs));
+            }
+        }
+    }
+}

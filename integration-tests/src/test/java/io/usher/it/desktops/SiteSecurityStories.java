@@ -1,0 +1,74 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.InstalledSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.usher.it.fixture.Stories;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The defenses of an installed site, with real PAM and real sessions. */
+@Stories
+@Tag("desktops")
+class SiteSecurityStories {
+
+    private final InstalledSite site;
+
+    SiteSecurityStories(InstalledSite site) {
+        this.site = site;
+    }
+
+    @Test
+    void wrongPasswordsCountAcrossPortals() throws IOException {
+        LabUser user = play("wrongPasswordsCountAcrossPortals");
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(site.usher("report failures"))
+                        .containsPattern("sign-in-failed +" + user + " +10\\.99\\.0\\.1 .*wrong-password"));
+    }
+
+    @Test
+    void onlyASecondFactorLeadsToASession() throws IOException {
+        site.usher("security update --second-factor=required");
+        site.afterStory(() -> site.usher("security update --second-factor=off"));
+
+        play("onlyACodeLeadsToTheDesktop");
+    }
+
+    @Test
+    void aTabStaysConnectedWhileTheCaIsRotated() throws IOException {
+        play("theDesktopOutlivesTheCa");
+    }
+
+    @Test
+    void theGatewayCannotReadTheBrokersFiles() {
+        keepsTheGatewayFromTheBroker(site.brokers().get(0));
+        keepsTheGatewayFromTheBroker(site.brokers().get(1));
+    }
+
+    private LabUser play(String story) throws IOException {
+        LabUser user = site.newUser();
+        site.runInBrowser("first-security.mjs", story, site.portal(0), site.portal(1), user.name(), user.password());
+        return user;
+    }
+
+    private static void keepsTheGatewayFromTheBroker(LabServer machine) {
+        String gateway = "$(systemctl show --value -p MainPID usher-gateway)";
+        assertThat(machine.type("stat -c %U /proc/" + gateway + "/ /var/lib/usher-gateway/client.key")
+                        .lines())
+                .containsExactly("usher-gateway", "usher-gateway");
+        String brokerFiles = " /var/lib/usher-tls/ca.key /var/lib/usher/identity /run/usher/broker.sock";
+        machine.type("ls" + brokerFiles);
+        assertThat(machine.type("for file in" + brokerFiles + "; do"
+                        + " if runuser -u usher-gateway -- test -r $file -o -w $file; then echo permitted $file; fi;"
+                        + " if test -e /proc/" + gateway + "/root$file; then echo visible $file; fi; done"))
+                .isBlank();
+        assertThat(machine.type("cat /etc/usher/gateway.yaml")).doesNotContain("resource:", "ports:");
+        String ofEarlierRelease = " /var/lib/usher-gateway/earlier.key";
+        assertThat(machine.type("install -o usher -m 600 /dev/null" + ofEarlierRelease
+                        + " && /usr/lib/usher/lib/gateway-user-hook && stat -c %U" + ofEarlierRelease))
+                .isEqualTo("usher-gateway\n");
+    }
+}
