@@ -26,6 +26,7 @@ final class PostgresServer implements Servers, AutoCloseable {
 
     private static final Path PACKAGED = Path.of("/usr/lib/postgresql");
     private static final String OWNER = "postgres";
+    private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final OsProcess process;
@@ -38,7 +39,7 @@ final class PostgresServer implements Servers, AutoCloseable {
         this.port = port;
     }
 
-    /** Whether PostgreSQL is installed and can be started: it refuses to run as root, and so needs its own user. */
+    /** Whether PostgreSQL is installed. */
     static boolean isInstalled() {
         return programs().isPresent();
     }
@@ -68,7 +69,9 @@ final class PostgresServer implements Servers, AutoCloseable {
             // Not below the folder of the figures, which its own user may not be able to enter, and not in memory
             // either.
             Path folder = Files.createTempDirectory(Path.of("/var/tmp"), "usher-bench-postgres-");
-            run(List.of("chown", OWNER, folder.toString()), log);
+            if (IS_ROOT) {
+                run(List.of("chown", OWNER, folder.toString()), log);
+            }
             Path data = folder.resolve("data");
             run(program("initdb", "-D", data.toString(), "-A", "trust", "-U", OWNER, "-E", "UTF8", "--no-locale"), log);
             int port = FreePorts.next(1);
@@ -117,14 +120,13 @@ final class PostgresServer implements Servers, AutoCloseable {
         }
     }
 
-    /** Runs as the owner of the server, to which this user must be allowed to switch. */
+    /** PostgreSQL refuses to run as root. Other users cannot switch, and run it as themselves. */
     private static List<String> program(String name, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "setpriv",
-                "--reuid=" + OWNER,
-                "--regid=" + OWNER,
-                "--clear-groups",
-                programs().orElseThrow().resolve(name).toString()));
+        List<String> command = new ArrayList<>();
+        if (IS_ROOT) {
+            command.addAll(List.of("setpriv", "--reuid=" + OWNER, "--regid=" + OWNER, "--clear-groups"));
+        }
+        command.add(programs().orElseThrow().resolve(name).toString());
         command.addAll(List.of(arguments));
         return command;
     }

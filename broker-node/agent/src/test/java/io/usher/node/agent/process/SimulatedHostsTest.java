@@ -95,10 +95,12 @@ class SimulatedHostsTest {
                     assertThat(reading.getCounter()).isEqualTo("licences");
                     assertThat(reading.getPermille()).isEqualTo(430);
                 }));
-        assertThat(broker.heard.stream()
+        // An agent registers again when an answer is late.
+        await().untilAsserted(() -> assertThat(broker.heard.stream()
                         .filter(ConnectRequest::hasRegister)
-                        .map(message -> message.getRegister().getWeight()))
-                .containsExactly(70, 70, 70);
+                        .map(ConnectRequest::getRegister)
+                        .map(register -> register.getHostId() + "=" + register.getWeight()))
+                .containsOnly("sim-1=70", "sim-2=70", "sim-3=70"));
     }
 
     /** All hosts speak to one broker here: the session shows in the inventory of one of them. */
