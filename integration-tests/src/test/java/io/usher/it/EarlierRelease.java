@@ -24,12 +24,17 @@ record EarlierRelease(String commit, FeatureLevel level) {
                 .toList();
     }
 
+    static EarlierRelease newest() throws IOException {
+        List<EarlierRelease> all = all();
+        return all.get(all.size() - 1);
+    }
+
     /** Its build, run by the JVM of this process. */
     Installation installation() {
         Path home =
                 ROOT.resolve(".usher/releases").resolve(commit).toAbsolutePath().normalize();
         if (!Files.isDirectory(home)) {
-            throw new IllegalStateException("release " + commit + " is not built; run scripts/upgrade-test");
+            throw new IllegalStateException("release " + commit + " is not built; scripts/test builds it");
         }
         return new Installation(home, Installation.ofThisBuild().java());
     }

@@ -34,15 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A site goes from each earlier release to this build and back while people work, and forward for good. Needs those
- * releases, which {@code scripts/upgrade-test} and {@code scripts/test --full} build.
- */
+/** A site goes from an earlier release to this build and back under load, and then forward for good. */
 @Tag("alone")
 @Tag("upgrade")
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
@@ -66,11 +65,31 @@ class UpgradeIT {
         this.site = site;
     }
 
+    @Test
+    void upgradesFromTheNewestReleaseAndRollsOneBrokerBackWithoutAFailedCall() throws IOException {
+        EarlierRelease earlier = EarlierRelease.newest();
+        upgrade(earlier, (cluster, people) -> {
+            ServerProcess broker = cluster.secondaries().get(0);
+            change(cluster, people, broker, earlier.installation());
+            promote(cluster, broker);
+            awaitWork(people);
+            change(cluster, people, broker, present);
+        });
+    }
+
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("io.usher.it.EarlierRelease#all")
     void rollsThreeBrokersForwardAndBackUnderLoadWithoutAFailedCall(EarlierRelease earlier) throws IOException {
-        Installation previous = earlier.installation();
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).from(previous));
+        upgrade(earlier, (cluster, people) -> {
+            roll(cluster, people, earlier.installation(), earlier);
+            roll(cluster, people, present, earlier);
+        });
+    }
+
+    /** @param backAndForth runs when all brokers have this build, before the feature level is raised */
+    private void upgrade(EarlierRelease earlier, BiConsumer<TestCluster, SteadyCalls> backAndForth) throws IOException {
+        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).from(earlier.installation()));
         CheckedRun run = site.record(cluster);
         Farm.setUp(run.client(), Pool.newBuilder().setMaxSessionsPerHost(10));
         Workload assignments = site.keep(new Workload(run.clients(2), run.hosts(THREE_HOSTS), STEADY, site.seed()));
@@ -79,8 +98,7 @@ class UpgradeIT {
 
         roll(cluster, people, present, earlier);
         keepsItsLevel(cluster, earlier);
-        roll(cluster, people, previous, earlier);
-        roll(cluster, people, present, earlier);
+        backAndForth.accept(cluster, people);
         if (earlier.hasLowerLevel()) {
             CommandResult raised = cluster.run(cluster.broker("b2"), "site", "upgrade", "--yes");
             assertThat(raised.status()).as(raised.output()).isZero();
@@ -97,7 +115,7 @@ class UpgradeIT {
         if (earlier.hasLowerLevel()) {
             goesBackInVain(cluster, earlier);
         }
-        Result result = run.finish(UpgradeIT::withoutNewFields);
+        Result result = run.finish(object -> withoutNewFields(object, earlier));
         assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
         assertThat(result.coverage().unknown() + result.coverage().notDone())
@@ -105,8 +123,11 @@ class UpgradeIT {
                 .isZero();
     }
 
-    /** Removes the fields that earlier releases do not have. */
-    private static Message withoutNewFields(Message object) {
+    /** Removes the fields that the release does not have. */
+    private static Message withoutNewFields(Message object, EarlierRelease earlier) {
+        if (earlier.level().covers(FeatureLevel.LAUNCHES)) {
+            return object;
+        }
         if (object instanceof Session session) {
             return session.toBuilder().clearRunningResources().build();
         }
@@ -141,22 +162,26 @@ class UpgradeIT {
         List<ServerProcess> order = new ArrayList<>(cluster.secondaries());
         order.add(first);
         for (ServerProcess broker : order) {
-            if (broker == cluster.awaitPrimary()) {
-                promote(cluster, broker == order.get(0) ? order.get(1) : order.get(0));
-            }
-            people.leave(broker.id());
-            assertThat(broker.stop()).isIn(0, 143);
-            broker.switchTo(release);
-            people.slowDownDuring(() -> restart(cluster, broker));
-            people.comeBack(broker.endpoint());
-            awaitWork(people);
-            longest.add(people.longest());
-            System.out.println("upgrade: " + broker + " changed, " + people.answered() + " calls, "
-                    + people.failures().size() + " failed, longest write and read " + longest.get(longest.size() - 1));
+            change(cluster, people, broker, release);
             if (broker == order.get(0) && release.equals(present) && earlier.hasLowerLevel()) {
                 refusesToRaiseTheLevel(cluster, broker, earlier);
             }
         }
+    }
+
+    private void change(TestCluster cluster, SteadyCalls people, ServerProcess broker, Installation release) {
+        if (broker == cluster.awaitPrimary()) {
+            promote(cluster, cluster.secondaries().get(0));
+        }
+        people.leave(broker.id());
+        assertThat(broker.stop()).isIn(0, 143);
+        broker.switchTo(release);
+        people.slowDownDuring(() -> restart(cluster, broker));
+        people.comeBack(broker.endpoint());
+        awaitWork(people);
+        longest.add(people.longest());
+        System.out.println("upgrade: " + broker + " changed, " + people.answered() + " calls, "
+                + people.failures().size() + " failed, longest write and read " + longest.get(longest.size() - 1));
     }
 
     private static void restart(TestCluster cluster, ServerProcess broker) {
