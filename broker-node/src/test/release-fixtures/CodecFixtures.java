@@ -4,13 +4,16 @@ import io.usher.core.Broker;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.FoundSite;
+import io.usher.core.command.Refusal;
 import io.usher.core.history.HistoryGenerator;
+import io.usher.core.history.RollingHistory;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.digest.StateDigest;
 import io.usher.core.transcript.Step;
@@ -20,15 +23,20 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes the files of {@code PreviousReleaseTest} into the folder that its argument names. */
 final class CodecFixtures {
 
     private static final int HISTORIES = 12;
+    private static final int ROLLING_HISTORIES = 3;
+    private static final int MAX_SEED = 500;
     private static final int STEPS = 600;
     private static final int STEPS_PER_DIGEST = 25;
 
@@ -47,24 +55,36 @@ final class CodecFixtures {
         Files.writeString(folder.resolve("entry.hex"), wrapped(entry(proposals, new LogTime(1_700_000_000_000L))));
 
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("histories.gz")))) {
-            for (int seed = 1; seed <= HISTORIES; seed++) {
-                out.write(history(seed).getBytes(StandardCharsets.UTF_8));
+            Set<Class<?>> missing = new HashSet<>(List.of(Command.class.getPermittedSubclasses()));
+            for (int seed = 1; seed <= HISTORIES || !missing.isEmpty(); seed++) {
+                if (seed > MAX_SEED) {
+                    throw new IllegalStateException("no history accepts " + missing);
+                }
+                Set<Class<?>> accepted = new HashSet<>();
+                String history = history(seed, accepted);
+                if (missing.removeAll(accepted) || seed <= HISTORIES) {
+                    out.write(history.getBytes(StandardCharsets.UTF_8));
+                }
             }
         }
     }
 
     /** Lines {@code entry INDEX ORDINAL HEX} and {@code digest DIGEST}, of a site at the release's highest level. */
-    private static String history(int seed) {
+    private static String history(int seed, Set<Class<?>> accepted) {
         StringBuilder text = new StringBuilder("history " + seed + "\n");
         Broker broker = Broker.empty();
         Command found = new FoundSite(new SiteId("site1"), "", SiteSettings.DEFAULTS, FeatureLevel.highest());
-        HistoryGenerator generator = new HistoryGenerator(seed);
+        Function<BrokerView, Step> generator =
+                seed <= ROLLING_HISTORIES ? RollingHistory.of(seed) : new HistoryGenerator(seed)::next;
         for (int count = 1; count <= STEPS; count++) {
-            Step step = generator.next(broker.view());
+            Step step = generator.apply(broker.view());
             // The first step founds the site at the highest level, whatever the generator chose.
             Proposal proposal = new Proposal(step.request(), count == 1 ? found : step.command());
             LogPosition position = step.position();
-            broker.apply(new CommandContext(position, step.proposed(), proposal.request()), proposal.command());
+            CommandContext context = new CommandContext(position, step.proposed(), proposal.request());
+            if (!(broker.apply(context, proposal.command()).reply() instanceof Refusal)) {
+                accepted.add(proposal.command().getClass());
+            }
             text.append("entry %d %d %s\n"
                     .formatted(position.index(), position.ordinal(), entry(List.of(proposal), step.proposed())));
             if (count % STEPS_PER_DIGEST == 0) {

@@ -1,10 +1,14 @@
-package io.usher.node.cli;
+package io.usher.node.command;
 
+import com.google.common.io.BaseEncoding;
 import io.usher.core.PolicyReplay;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.StateImage;
-import io.usher.node.cli.site.Backups;
+import io.usher.node.cli.CommandEnvironment;
+import io.usher.node.command.local.Backups;
+import io.usher.node.command.local.ProcessStarters;
+import io.usher.node.factor.Totp;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Peer;
@@ -24,22 +28,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Steps of {@code make} that no command offers: ca FOLDER, digest STORE FILE, and answers FOLDER. */
+/** Steps of {@code make} that no command offers: ca FOLDER, code FOLDER, digest STORE FILE, and answers FOLDER. */
 final class SiteFixtures {
 
     private static final List<String> COMMANDS = List.of(
             "site get", "broker list", "role list", "folder list", "pool list", "resource list", "host list",
             "session list", "binding list", "schedule list", "notification rules", "notification list", "action list",
-            "decision list", "queue list", "scaling list", "audit list", "token list", "pool usage");
+            "decision list", "queue list", "scaling list", "audit list", "token list", "pool usage",
+            "security get", "branding get", "gateway list", "sign-in list", "second-factor list");
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Files.createDirectories(Path.of(arguments[1]));
         switch (arguments[0]) {
             case "ca" ->
                 SiteAuthority.found(new TlsDirectory(folder), "harbour", "b1", List.of("127.0.0.1"), Instant.now());
+            case "code" -> {
+                String secret = Files.readString(folder.resolve("totp-secret.txt")).strip();
+                System.out.println(Totp.code(BaseEncoding.base32().decode(secret), Totp.step(Instant.now())));
+            }
             case "answers" -> writeAnswers(folder);
             case "digest" -> Files.writeString(Path.of(arguments[2]), digestOfStore(folder) + "\n");
-            default -> throw new IllegalArgumentException("expected ca, digest or answers, found " + arguments[0]);
+            default -> throw new IllegalArgumentException("expected ca, code, digest or answers: " + arguments[0]);
         }
     }
 
@@ -61,13 +70,14 @@ final class SiteFixtures {
         }
         Files.writeString(folder.resolve("digest.txt"), PolicyReplay.digestOf(image) + "\n");
         try (SampleBroker broker = new SampleBroker(image)) {
-            Surroundings surroundings = new Surroundings(
+            CommandEnvironment environment = new CommandEnvironment(
                     Map.of("USHER_SERVER", broker.address()),
                     Clock.fixed(broker.now(), ZoneOffset.UTC),
-                    new Run.NoTerminal(),
-                    new Starters(configs -> {}, config -> {}, config -> {}, Backups.ofThisBuild()));
+                    new Run.NoTerminal());
+            ProcessStarters starters =
+                    new ProcessStarters(configs -> {}, config -> {}, config -> {}, Backups.ofThisBuild());
             for (String command : COMMANDS) {
-                Run run = Run.in(surroundings, (command + " -o json").split(" "));
+                Run run = Run.in(environment, starters, (command + " -o json").split(" "));
                 if (run.exit() != 0) {
                     throw new IllegalStateException(command + " failed: " + run.err());
                 }

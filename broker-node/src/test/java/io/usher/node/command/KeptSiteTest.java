@@ -24,22 +24,21 @@ import io.usher.node.command.local.ProcessStarters;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.StorageSettings;
-import io.usher.node.replication.codec.SnapshotReader;
 import io.usher.node.replication.raft.StoredState;
 import io.usher.node.replication.storage.SurvivingDirectory;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What a site of a released commit left opens whole: its store, a backup and its exported settings. That release's own
@@ -67,6 +66,8 @@ class KeptSiteTest {
             "audit list");
 
     private static final List<String> QUESTIONS_SINCE_LEVEL_3 = List.of("token list", "pool usage");
+    private static final List<String> QUESTIONS_SINCE_LEVEL_4 =
+            List.of("security get", "branding get", "gateway list", "sign-in list", "second-factor list");
 
     @TempDir
     private Path folder;
@@ -93,9 +94,7 @@ class KeptSiteTest {
     @ParameterizedTest
     @EnumSource
     void theBackupHoldsWhatWasWritten(KeptFiles kept) throws IOException {
-        try (InputStream backup = Files.newInputStream(kept.file("site.backup"))) {
-            saysWhatTheReleaseSaid(kept, SnapshotReader.readOfAnySite(backup).image(), "digest.txt");
-        }
+        saysWhatTheReleaseSaid(kept, kept.backup(), "digest.txt");
     }
 
     @ParameterizedTest
@@ -114,9 +113,23 @@ class KeptSiteTest {
         }
     }
 
-    /** Level-3 settings need a site of that level; older ones must also fit a site of the first. */
+    @ParameterizedTest
+    @MethodSource("io.usher.node.broker.KeptFiles#sinceLevel4")
+    void theSettingsFileStillDescribesTheSite(KeptFiles kept) throws IOException {
+        try (SampleBroker broker = new SampleBroker(kept.backup())) {
+            String before = run(broker, "export").out();
+            assertThat(run(broker, "resource delete vault --yes").exit()).isZero();
+
+            Run apply = run(broker, "apply -f " + kept.file("settings.yaml"));
+
+            assertThat(apply.exit()).as(apply.err()).isZero();
+            assertThat(run(broker, "export").out()).contains("vault").isEqualTo(before);
+        }
+    }
+
+    /** Settings of level 2 must also fit a site of level 1. */
     private static FeatureLevel levelOf(KeptFiles kept) {
-        return kept == KeptFiles.RELEASE_513E58F ? FeatureLevel.FIRST : FeatureLevel.THIRD;
+        return kept == KeptFiles.RELEASE_513E58F ? FeatureLevel.FIRST : kept.level();
     }
 
     private static StateImage newSite(FeatureLevel level) {
@@ -146,10 +159,14 @@ class KeptSiteTest {
     }
 
     private static List<String> questionsOf(KeptFiles kept) {
-        return kept == KeptFiles.RELEASE_513E58F
-                ? QUESTIONS
-                : Stream.concat(QUESTIONS.stream(), QUESTIONS_SINCE_LEVEL_3.stream())
-                        .toList();
+        List<String> questions = new ArrayList<>(QUESTIONS);
+        if (kept.level().covers(FeatureLevel.THIRD)) {
+            questions.addAll(QUESTIONS_SINCE_LEVEL_3);
+        }
+        if (kept.level().covers(FeatureLevel.SECURITY)) {
+            questions.addAll(QUESTIONS_SINCE_LEVEL_4);
+        }
+        return questions;
     }
 
     /** Leaves out of an answer what a later version added to its objects. */

@@ -35,7 +35,7 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Machines of hosts, which start and stop with demand. */
     public static final FeatureLevel POWER = new FeatureLevel(4);
 
-    /** To be raised with the first change that a released version could not execute. */
+    /** Level 4 is released and frozen: the next new command, field or decision needs level 5. */
     private static final int HIGHEST = 4;
 
     public FeatureLevel {

@@ -2,24 +2,48 @@ package io.usher.node.broker;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.state.StateImage;
+import io.usher.node.replication.codec.SnapshotReader;
 import io.usher.node.testing.SourceTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** What a site of a released commit left; the README.md beside the files says how they were made. */
 public enum KeptFiles {
-    RELEASE_513E58F("release-513e58f"),
-    RELEASE_6E275B98("release-6e275b98");
+    RELEASE_513E58F("release-513e58f", 2),
+    RELEASE_6E275B98("release-6e275b98", 3),
+    RELEASE_6F825482("release-6f825482", 4);
 
     private final String folder;
+    private final int level;
 
-    KeptFiles(String folder) {
+    KeptFiles(String folder, int level) {
         this.folder = folder;
+        this.level = level;
+    }
+
+    /** The releases that have an access record and backups with keys. */
+    public static Stream<KeptFiles> sinceLevel4() {
+        return Stream.of(values()).filter(kept -> kept.level >= 4);
+    }
+
+    /** The feature level of the site. */
+    public FeatureLevel level() {
+        return new FeatureLevel(level);
+    }
+
+    /** The state in the backup without keys. */
+    public StateImage backup() throws IOException {
+        try (InputStream backup = Files.newInputStream(file("site.backup"))) {
+            return SnapshotReader.readOfAnySite(backup).image();
+        }
     }
 
     /** One of the files. */

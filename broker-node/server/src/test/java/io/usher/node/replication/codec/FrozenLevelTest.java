@@ -7,6 +7,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -19,6 +20,8 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.digest.StateDigest;
 import io.usher.node.testing.SourceTree;
 import io.usher.proto.internal.v1.Envelope;
+import io.usher.proto.internal.v1.LogEntry;
+import io.usher.proto.internal.v1.SnapshotRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -26,30 +29,56 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Feature level 3 is what commit 6e275b98 does. Brokers of that release and of this build share a log at that level, so
- * every new command, field or decision needs a higher one. If a test here fails, never write its fixture again.
+ * A released feature level is frozen. Brokers of that release and of this build share a log at that level, so every new
+ * command, field or decision needs a higher one. If a test here fails, never write its fixture again.
  */
 class FrozenLevelTest {
 
-    private static final FeatureLevel FROZEN = new FeatureLevel(3);
-    private static final Path PROTOS = SourceTree.resolve("proto/released/6e275b98.binpb");
+    /** Oldest first. */
+    static List<Release> releases() {
+        return List.of(
+                new Release("6e275b98", new FeatureLevel(3), 288), new Release("6f825482", new FeatureLevel(4), 360));
+    }
 
+    /** @param digests how many its histories have */
+    record Release(String commit, FeatureLevel level, int digests) {}
+
+    /** Unlike the other tests, this one also finds a field that no sample or history sets. */
     @Test
-    void randomHistoriesLeadToTheSameStatesAsInTheRelease() throws IOException {
+    void newContentOfLogsAndSnapshotsComesWithANewLevel() throws Exception {
+        Release newest = releases().get(releases().size() - 1);
+        Set<String> added = new TreeSet<>();
+        for (Descriptor root : List.of(LogEntry.getDescriptor(), SnapshotRecord.getDescriptor())) {
+            collectAdded(root, released(newest, root), new HashSet<>(), added);
+        }
+
+        assertThat(FeatureLevel.highest())
+                .as("the highest feature level, with %s added since release %s", added, newest.commit())
+                .isGreaterThanOrEqualTo(new FeatureLevel(newest.level().value() + (added.isEmpty() ? 0 : 1)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void randomHistoriesLeadToTheSameStatesAsInTheRelease(Release release) throws IOException {
         Broker broker = Broker.empty();
         String history = "";
         int compared = 0;
-        for (String line : histories()) {
+        for (String line : histories(release)) {
             String[] fields = line.split(" ", -1);
             switch (fields[0]) {
                 case "history" -> {
@@ -58,7 +87,7 @@ class FrozenLevelTest {
                 }
                 case "entry" -> apply(broker, fields);
                 case "digest" -> {
-                    assertThat(broker.view().featureLevel()).isEqualTo(FROZEN);
+                    assertThat(broker.view().featureLevel()).isEqualTo(release.level());
                     assertThat(StateDigest.of(broker.image()))
                             .as("%s, up to %s", history, broker.image().applied())
                             .isEqualTo(fields[1]);
@@ -67,15 +96,17 @@ class FrozenLevelTest {
                 default -> throw new AssertionError("unexpected line: " + line);
             }
         }
-        assertThat(compared).as("digests compared").isEqualTo(288);
+        assertThat(compared).as("digests compared").isEqualTo(release.digests());
     }
 
-    @Test
-    void theReleaseCanReadEveryCommandThatItsLevelAllows() throws Exception {
-        Descriptor released = releasedEnvelope();
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theReleaseCanReadEveryCommandThatItsLevelAllows(Release release) throws Exception {
+        Descriptor released = released(release, Envelope.getDescriptor());
         List<Command> allowed = Samples.commands().stream()
                 // Only a new site is founded, at the level of its own brokers.
-                .filter(command -> !(command instanceof FoundSite) && FROZEN.covers(command.needs()))
+                .filter(command ->
+                        !(command instanceof FoundSite) && release.level().covers(command.needs()))
                 .toList();
 
         assertThat(allowed).isNotEmpty();
@@ -83,7 +114,7 @@ class FrozenLevelTest {
             Message read =
                     DynamicMessage.parseFrom(released, CommandCodec.encode(new Proposal(Optional.empty(), command)));
             assertThat(unknownIn(read))
-                    .as("what the release cannot read, although needs() allows it at level 3, in %s", command)
+                    .as("what the release cannot read, although needs() allows it at its level, in %s", command)
                     .isEmpty();
         }
     }
@@ -97,8 +128,8 @@ class FrozenLevelTest {
         broker.apply(new CommandContext(position, entry.time(), proposal.request()), proposal.command());
     }
 
-    private static List<String> histories() throws IOException {
-        String name = "release-6e275b98/histories.gz";
+    private static List<String> histories(Release release) throws IOException {
+        String name = "release-" + release.commit() + "/histories.gz";
         try (InputStream file = Objects.requireNonNull(FrozenLevelTest.class.getResourceAsStream(name), name);
                 InputStream text = new GZIPInputStream(file)) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8)
@@ -107,18 +138,37 @@ class FrozenLevelTest {
         }
     }
 
-    private static Descriptor releasedEnvelope() throws IOException, DescriptorValidationException {
+    private static Descriptor released(Release release, Descriptor message)
+            throws IOException, DescriptorValidationException {
+        Path protos = SourceTree.resolve("proto/released/" + release.commit() + ".binpb");
         Map<String, FileDescriptor> files = new HashMap<>();
         // An image lists each file after those that it imports.
         for (FileDescriptorProto file :
-                FileDescriptorSet.parseFrom(Files.readAllBytes(PROTOS)).getFileList()) {
+                FileDescriptorSet.parseFrom(Files.readAllBytes(protos)).getFileList()) {
             FileDescriptor[] imports =
                     file.getDependencyList().stream().map(files::get).toArray(FileDescriptor[]::new);
             files.put(file.getName(), FileDescriptor.buildFrom(file, imports));
         }
-        Descriptor envelope = Envelope.getDescriptor();
-        return Objects.requireNonNull(files.get(envelope.getFile().getName()))
-                .findMessageTypeByName(envelope.getName());
+        return Objects.requireNonNull(files.get(message.getFile().getName())).findMessageTypeByName(message.getName());
+    }
+
+    /** Compares by number, because internal names may change. */
+    private static void collectAdded(Descriptor present, Descriptor released, Set<Descriptor> seen, Set<String> added) {
+        if (!seen.add(present)) {
+            return;
+        }
+        for (FieldDescriptor field : present.getFields()) {
+            FieldDescriptor old = released.findFieldByNumber(field.getNumber());
+            if (old == null || old.getType() != field.getType()) {
+                added.add(field.getFullName());
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                collectAdded(field.getMessageType(), old.getMessageType(), seen, added);
+            } else if (field.getType() == FieldDescriptor.Type.ENUM) {
+                field.getEnumType().getValues().stream()
+                        .filter(value -> old.getEnumType().findValueByNumber(value.getNumber()) == null)
+                        .forEach(value -> added.add(value.getFullName()));
+            }
+        }
     }
 
     /** The fields and enum values, at any depth, that the descriptor of a value lacks. */
