@@ -110,7 +110,7 @@ public record Failure(
     private static String message(Status status) {
         String description = status.getDescription();
         Throwable cause = status.getCause();
-        String causeMessage = cause == null ? null : cause.getMessage();
+        String causeMessage = cause == null || cause.getMessage() == null ? null : SocketErrors.message(cause);
         if (description == null) {
             return causeMessage == null ? "" : causeMessage;
         }

@@ -17,6 +17,7 @@ import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.tls.ValidityPeriod;
 import io.usher.node.wire.SiteHeader;
+import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.EnrollRequest;
 import io.usher.proto.v1.EnrollResponse;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
@@ -215,6 +216,6 @@ public final class EnrollmentClient {
         return cause == null || cause.getMessage() == null
                 ? Optional.ofNullable(status.getDescription())
                         .orElse(status.getCode().toString())
-                : cause.getMessage();
+                : Sockets.errorMessage(cause);
     }
 }

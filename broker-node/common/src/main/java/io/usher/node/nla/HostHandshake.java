@@ -1,6 +1,7 @@
 package io.usher.node.nla;
 
 import com.google.protobuf.ByteString;
+import io.usher.node.wire.Sockets;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -123,7 +124,7 @@ public final class HostHandshake {
                 exchange.receive(read(tls)).writeTo(tls.getOutputStream());
             }
         } catch (IOException e) {
-            throw exchange.interrupted(String.valueOf(e.getMessage()));
+            throw exchange.interrupted(Sockets.errorMessage(e));
         }
     }
 

@@ -22,6 +22,7 @@ import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.usher.client.SocketErrors;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
@@ -29,10 +30,8 @@ import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
-import java.util.regex.Pattern;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class Sockets {
 
     private static final boolean ARE_NATIVE = Epoll.isAvailable();
-
-    /** Netty's native code puts the name of the failed system call before the system's own message. */
-    private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed( with error\\(-?\\d+\\))?: ");
 
     /** Idle time after which keepalive probes begin. */
     public static final Duration SILENCE = Duration.ofSeconds(30);
@@ -113,14 +109,9 @@ public final class Sockets {
                         || cause instanceof UnknownHostException);
     }
 
-    /** Returns why a connection failed, in the system's own words, for either kind of socket. */
+    /** Returns why a connection failed, in the system's own words, for either kind of socket and every JDK. */
     public static String errorMessage(Throwable failure) {
-        String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        if (failure instanceof NoRouteToHostException) {
-            // Netty's own sockets give this one no text, and then add the address to that.
-            return message.replaceFirst("^null", "No route to host");
-        }
-        return SYSTEM_CALL.matcher(message).replaceFirst("");
+        return SocketErrors.message(failure);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.usher.node.notice;
 
 import io.usher.node.api.mapping.NotificationMessages.Message;
+import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -48,7 +49,7 @@ public final class Script implements Receiver {
                 Files.deleteIfExists(printed);
             }
         } catch (IOException e) {
-            LOG.warn("the program of notifications.script cannot be run: {}", e.getMessage());
+            LOG.warn("the program of notifications.script cannot be run: {}", ProgramErrors.message(e));
             return Optional.of("the script cannot be run");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

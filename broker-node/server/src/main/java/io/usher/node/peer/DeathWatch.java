@@ -4,6 +4,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.usher.node.replication.Peer;
 import io.usher.node.wire.HostNames;
+import io.usher.node.wire.Sockets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -77,7 +78,7 @@ public final class DeathWatch {
                             Socket::new)
                     .close();
         } catch (ConnectException e) {
-            LOG.info("the process of broker={} has ended: {}", peer.id(), e.getMessage());
+            LOG.info("the process of broker={} has ended: {}", peer.id(), Sockets.errorMessage(e));
             ended.accept(peer);
         } catch (IOException e) {
             LOG.debug("broker={} cannot be reached, and may be alive", peer.id(), e);

@@ -1,5 +1,6 @@
 package io.usher.node.power;
 
+import io.usher.node.process.ProgramErrors;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,7 @@ final class DriverProgram {
                 Files.deleteIfExists(errors);
             }
         } catch (IOException e) {
-            LOG.warn("cannot run {}: {}", command.get(0), e.getMessage());
+            LOG.warn("cannot run {}: {}", command.get(0), ProgramErrors.message(e));
             throw new DriverException("the driver's program cannot be run; see the broker's log");
         }
     }

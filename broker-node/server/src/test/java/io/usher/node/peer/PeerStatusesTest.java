@@ -16,6 +16,7 @@ import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
 import io.usher.proto.v1.GetBrokerStatusResponse;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -35,7 +36,7 @@ class PeerStatusesTest {
         try (PeerChannels channels = new PeerChannels(new SiteId("test"), Optional.empty())) {
             PeerStatuses statuses = new PeerStatuses(
                     new BrokerId("b1"), () -> new GroupMembers(List.of(other), List.of()), id -> "", channels, "group");
-            assertThatThrownBy(() -> ask(statuses)).hasRootCauseMessage("Connection refused");
+            assertThatThrownBy(() -> ask(statuses)).hasRootCauseInstanceOf(ConnectException.class);
 
             Server back = NettyServerBuilder.forAddress(address)
                     .addService(new Answering())

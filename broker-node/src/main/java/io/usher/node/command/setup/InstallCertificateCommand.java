@@ -14,6 +14,7 @@ import io.usher.node.tls.PortalFiles;
 import io.usher.node.tls.PresentedCertificate;
 import io.usher.node.tls.ServerCertificate;
 import io.usher.node.tls.SuppliedCertificate;
+import io.usher.node.wire.Sockets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -217,7 +218,7 @@ public final class InstallCertificateCommand extends SetupCommand {
                     deadline.pause();
                 }
             } catch (IOException e) {
-                throw unconfirmed("no TLS connection to " + portal.listen() + ": " + e.getMessage());
+                throw unconfirmed("no TLS connection to " + portal.listen() + ": " + Sockets.errorMessage(e));
             }
         }
 

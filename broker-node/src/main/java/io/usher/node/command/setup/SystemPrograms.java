@@ -4,6 +4,7 @@ import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.process.ProgramErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +60,7 @@ public record SystemPrograms(List<Path> path) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "'" + name + " " + String.join(" ", arguments) + "' failed",
-                    String.valueOf(e.getMessage()),
+                    ProgramErrors.message(e),
                     "correct this and run the command again; it resumes where it stopped");
         }
     }

@@ -2,6 +2,7 @@ package io.usher.node.web;
 
 import io.netty.channel.Channel;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.wire.Sockets;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -131,8 +132,8 @@ public final class WebServer implements AutoCloseable {
                     .join();
         } catch (CompletionException e) {
             server.close();
-            BindException failure = new BindException(
-                    Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            BindException failure =
+                    new BindException(Sockets.errorMessage(Objects.requireNonNullElse(e.getCause(), e)));
             failure.initCause(e);
             throw failure;
         }

@@ -2,6 +2,7 @@ package io.usher.node.agent.session;
 
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
+import io.usher.node.process.ProgramErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,7 +140,7 @@ public final class BoundedCommand {
     private static SessionSourceException unusable(List<String> command, IOException cause) {
         return new SessionSourceException(
                 SessionSourceException.Kind.UNAVAILABLE,
-                "expected to start " + command.get(0) + " and to read what it prints: " + cause.getMessage(),
+                "expected to start " + command.get(0) + " and to read what it prints: " + ProgramErrors.message(cause),
                 cause);
     }
 

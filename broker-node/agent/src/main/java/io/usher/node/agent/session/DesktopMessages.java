@@ -1,5 +1,6 @@
 package io.usher.node.agent.session;
 
+import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,9 @@ final class DesktopMessages {
             }
         } catch (IOException e) {
             throw new SessionSourceException(
-                    SessionSourceException.Kind.UNAVAILABLE, "could not run " + program + ": " + e.getMessage(), e);
+                    SessionSourceException.Kind.UNAVAILABLE,
+                    "could not run " + program + ": " + ProgramErrors.message(e),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SessionSourceException(

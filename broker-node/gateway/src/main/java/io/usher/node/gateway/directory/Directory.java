@@ -5,6 +5,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import io.usher.node.files.SecretFile;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.wire.Sockets;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -167,7 +168,7 @@ public final class Directory implements AutoCloseable {
     /** The library's own messages may quote a search, and people type passwords into the field for the name. */
     private static String reason(LDAPException e) {
         Throwable cause = Throwables.getRootCause(e);
-        String detail = cause instanceof LDAPException ? e.getDiagnosticMessage() : cause.getMessage();
+        String detail = cause instanceof LDAPException ? e.getDiagnosticMessage() : Sockets.errorMessage(cause);
         return "'" + e.getResultCode().getName() + "'"
                 + (detail == null
                         ? ""

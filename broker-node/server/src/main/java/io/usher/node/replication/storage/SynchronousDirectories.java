@@ -1,5 +1,6 @@
 package io.usher.node.replication.storage;
 
+import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class SynchronousDirectories {
         try {
             process = new ProcessBuilder(line).redirectErrorStream(true).start();
         } catch (IOException e) {
-            LOG.warn("cannot run {}: {}", command.get(0), e.getMessage());
+            LOG.warn("cannot run {}: {}", command.get(0), ProgramErrors.message(e));
             return "";
         }
         try {
