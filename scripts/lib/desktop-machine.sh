@@ -99,6 +99,8 @@ prepare_systemd() {
     systemd-{sysctl,random-seed,remount-fs,modules-load,binfmt}.service proc-sys-fs-binfmt_misc.automount; do
     ln -sf /dev/null "$root/etc/systemd/system/$unit"
   done
+  # It cannot start here, and every client of the sound server would wait 25 s for it.
+  rm -f "$root/usr/share/dbus-1/system-services/org.freedesktop.RealtimeKit1.service"
   # Seven JVMs share the cores for a few minutes, too short for the optimizing compiler to pay off.
   mkdir -p "$root/etc/systemd/system.conf.d"
   printf '[Manager]\nDefaultEnvironment=USHER_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' \

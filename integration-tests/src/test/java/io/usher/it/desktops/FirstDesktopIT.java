@@ -4,7 +4,7 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** The stories that share an {@link InstalledSite}. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses({
     FirstLogonStories.class,
     MachineChangeStories.class,

@@ -170,6 +170,8 @@ final class InstalledSite implements Fixture {
                 user + "'s X server has ended",
                 LIMIT,
                 () -> processes(user, "Xorg").isEmpty());
+        // A desktop that loses its X server while it starts leaves programs behind.
+        host.type("pkill -u " + user.name() + " || test $? = 1");
     }
 
     /** Returns the ids of a user's processes on the host that have this name. */
