@@ -41,7 +41,7 @@ build_release() {
   rm -rf "$sources" "$release" &&
     mkdir -p "$sources" &&
     git -C "$root" archive "$commit" | tar -x --exclude='*/src/test' -C "$sources" &&
-    mvn --batch-mode --quiet --file "$sources/pom.xml" -Dquick -Dlint=none -Dexec.skip=true \
+    mvn --batch-mode --quiet --file "$sources/pom.xml" -Dquick -Dexec.skip=true \
       -Daether.connector.resumeDownloads=false -pl broker-node -am package </dev/null &&
     mv "$sources/broker-node/target/usher" "$release" &&
     rm -rf "$sources"

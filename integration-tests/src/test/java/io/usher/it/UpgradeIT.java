@@ -105,6 +105,8 @@ class UpgradeIT {
         }
         assertThat(levelOf(cluster)).isEqualTo(FeatureLevel.highest());
         awaitWork(people);
+        // The workload has a fixed pace, so a fast machine gets here with too short a history.
+        Waiting.until("more than 100 logons", TIMEOUT, () -> assignments.admitted() > 100);
         longest.add(people.longest());
         people.close();
         assignments.close();
