@@ -1,8 +1,10 @@
 """The share-screen script on a virtual X server, with the test in the roles of the agent and the helper's client."""
 
 import hashlib
+import re
 import socket
 import ssl
+import struct
 import subprocess
 
 from harness import FOLDER, TIMEOUT, DisplayTest, until
@@ -25,10 +27,26 @@ def connect_initial(channel):
     return b"\x03\x00" + (4 + len(data)).to_bytes(2, "big") + data
 
 
-class ShareScreenTest(DisplayTest):
-    def share(self, seconds=TIMEOUT):
+def key(scancode, down):
+    return bytes([(0 if down else 1) | (2 if scancode > 0xFF else 0), scancode & 0xFF])
+
+
+def mouse(flags, x=0, y=0):
+    return struct.pack("<BHHH", 0x20, flags, x, y)
+
+
+def fast_path(*events):
+    """An input packet (MS-RDPBCGR 2.2.8.1.2), in its short form if it can have that."""
+    body = b"".join(events)
+    if len(events) < 16:
+        return bytes([len(events) << 2, 2 + len(body)]) + body
+    return struct.pack(">BHB", 0, 0x8004 + len(body), len(events)) + body
+
+
+class SharingTest(DisplayTest):
+    def share(self, seconds=TIMEOUT, mode="view"):
         self.sharing = self.spawn(
-            [FOLDER / "share-screen", "view", self.home, str(seconds)],
+            [FOLDER / "share-screen", mode, self.home, str(seconds)],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, encoding="utf-8")
         self.sharing.stdin.write("Jürgen\n")
         self.sharing.stdin.flush()
@@ -36,10 +54,10 @@ class ShareScreenTest(DisplayTest):
     def outcome(self):
         return self.sharing.stdout.readline().strip()
 
-    def connect(self):
+    def connect(self, mode="view"):
         self.script("gxmessage", AGREE)
         self.env["PATH"] = f"{self.home}:{self.env['PATH']}"
-        self.share()
+        self.share(mode=mode)
         outcome = self.outcome()
         plain = self.enter(socket.socket(socket.AF_UNIX))
         plain.settimeout(TIMEOUT)
@@ -53,6 +71,8 @@ class ShareScreenTest(DisplayTest):
         self.assertEqual(f"accepted {hashlib.sha256(client.getpeercert(True)).hexdigest()}", outcome)
         return client
 
+
+class ShareScreenTest(SharingTest):
     def children(self):
         return self.run_tool("pgrep", "-P", str(self.sharing.pid)).split()
 
@@ -93,5 +113,52 @@ class ShareScreenTest(DisplayTest):
     def test_names_the_missing_package(self):
         self.env["PATH"] = self.path_with("gxmessage", "python3")
         self.assertEqual(
-            "failed install these packages on the host: freerdp2-shadow-x11\n",
+            "failed install these packages on the host: freerdp3-shadow-x11 (or freerdp2-shadow-x11)\n",
             self.run_tool(FOLDER / "share-screen", "view", self.home, "1"))
+
+
+class ControlTest(SharingTest):
+    """On a display with the key codes that xorgxrdp has."""
+
+    def start(self, mode):
+        subprocess.run(["setxkbmap", "-rules", "base", "-model", "pc104", "us"], env=self.env, check=True)
+        self.spawn(["xev", "-root", "-event", "keyboard", "-event", "button"],
+                   stdout=self.enter(open(self.home / "events", "w")))
+        until(lambda: "KeyPress" in self.run_tool("xwininfo", "-root", "-events"), "xev listens")
+        client = self.connect(mode)
+        client.sendall(connect_initial(b"cliprdr"))
+        self.assertEqual(b"\x03", client.recv(1))
+        return client
+
+    def assert_events(self, kind, expected):
+        def seen():
+            return re.findall(kind + r" event.*?(?:keysym \w+,|button) (\w+)", self.read("events"), re.DOTALL)
+        until(lambda: len(seen()) >= len(expected), f"xev has seen {expected}")
+        self.assertEqual(expected, seen())
+
+    def test_the_keys_arrive_as_they_were_pressed(self):
+        keys = {
+            "a": 0x1E, "F12": 0x58, "KP_Left": 0x4B, "Left": 0xE04B, "Up": 0xE048, "Right": 0xE04D, "Down": 0xE050,
+            "Home": 0xE047, "End": 0xE04F, "Prior": 0xE049, "Next": 0xE051, "Insert": 0xE052, "Delete": 0xE053,
+            "Print": 0xE037, "Pause": 0xE046, "Control_R": 0xE01D, "Alt_R": 0xE038, "Super_L": 0xE05B,
+            "Super_R": 0xE05C, "Menu": 0xE05D, "KP_Enter": 0xE01C, "KP_Divide": 0xE035, "Num_Lock": 0xE045}
+        client = self.start("control")
+        for byte in fast_path(*(key(code, down) for code in keys.values() for down in (True, False))):
+            client.sendall(bytes([byte]))
+        self.assert_events("Press", list(keys))
+
+    def test_mouse_and_keys_keep_their_order_and_nothing_stays_pressed(self):
+        client = self.start("control")
+        right_click = fast_path(mouse(0xA000, 300, 200), mouse(0x2000, 300, 200))
+        wheel_down = fast_path(mouse(0x0388))
+        client.sendall(right_click + fast_path(key(0x1D, True)) + wheel_down)
+        self.assert_events("Press", ["3", "Control_L", "5"])
+        self.assertEqual({"300,200"}, set(re.findall(r"root:\((.*?)\)", self.read("events"))))
+
+        self.sharing.stdin.close()
+
+        self.assert_events("Release", ["3", "5", "Control_L"])
+
+    def test_a_truncated_event_ends_the_sharing(self):
+        self.start("control").sendall(fast_path(mouse(0x9000)[:-1]))
+        self.assertEqual(0, self.sharing.wait(TIMEOUT))

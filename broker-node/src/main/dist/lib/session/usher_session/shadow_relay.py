@@ -4,19 +4,27 @@ The option -may-interact only sets where a client begins: the server grants cont
 the channel "encomsp" (MS-RDPEMC). A client names its channels in its first packet inside TLS, so TLS ends here.
 """
 
+import re
 import select
 import socket
 import ssl
+import struct
 from pathlib import Path
+from typing import Optional
+
+from .shadow_input import TPKT_VERSION, InputPlayer
+from .shared_display import Monitor
 
 CONTROL_CHANNEL = b"encomsp"
-TPKT_VERSION = 3
+# The client's core data, up to and including the desktop's width and height (MS-RDPBCGR 2.2.1.3.2).
+DESKTOP_SIZE = re.compile(rb"(Duca..\x01\xc0.{6}).{4}", re.DOTALL)
 TPKT_HEADER = 4
 # More than a TLS record holds, so that nothing stays in a buffer that select cannot see.
 CHUNK = 64 * 1024
 
 
-def serve(listener: socket.socket, server_socket: Path, certificate: Path) -> None:
+def serve(listener: socket.socket, server_socket: Path, certificate: Path, monitor: Monitor,
+          player: Optional[InputPlayer]) -> None:
     """Returns when the connection has ended."""
     with listener:
         client = listener.accept()[0]
@@ -35,17 +43,29 @@ def serve(listener: socket.socket, server_socket: Path, certificate: Path) -> No
         connect_initial = _packet(client)
         if CONTROL_CHANNEL in connect_initial.lower():
             raise ConnectionRefusedError("the client asks for the channel that grants control")
-        server.sendall(connect_initial)
-        _splice(client, server)
+        server.sendall(_with_size(connect_initial, monitor))
+        _splice(client, server, player)
 
 
-def _splice(client: socket.socket, server: socket.socket) -> None:
+def _with_size(connect_initial: bytes, monitor: Monitor) -> bytes:
+    """Asks for the size that the screen has, which a client cannot know.
+
+    FreeRDP 3 accepts any other size and then changes it, but IronRDP 0.7.0 only follows changes that it has asked for.
+    """
+    size = struct.pack("<HH", monitor.width, monitor.height)
+    return DESKTOP_SIZE.sub(lambda found: found[1] + size, connect_initial, count=1)
+
+
+def _splice(client: socket.socket, server: socket.socket, player: Optional[InputPlayer]) -> None:
     while True:
         for source in select.select([client, server], [], [])[0]:
             data = source.recv(CHUNK)
             if not data:
                 return
-            (server if source is client else client).sendall(data)
+            if source is server:
+                client.sendall(data)
+            else:
+                server.sendall(player.filter(data) if player else data)
 
 
 def _packet(source: socket.socket) -> bytes:

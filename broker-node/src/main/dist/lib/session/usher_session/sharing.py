@@ -8,6 +8,7 @@ and shows the certificate with that hash.
 import hashlib
 import os
 import pwd
+import shutil
 import signal
 import socket
 import ssl
@@ -19,6 +20,8 @@ from pathlib import Path
 from typing import Callable, Optional
 
 from . import shadow_relay
+from .shadow_input import InputPlayer, has_xfree86_keycodes
+from .shared_display import SharedDisplay
 
 ALLOW = 10
 POLL_INTERVAL = 0.05
@@ -83,13 +86,20 @@ class Sharing:
             "Your screen is shared", f"{self._helper} {ability}.",
             ["-buttons", "Stop sharing:0", "-geometry", "380x110-0+0"], subprocess.DEVNULL)
         server = self._directory / "server"
+        program = "freerdp-shadow-cli3" if shutil.which("freerdp-shadow-cli3") else "freerdp-shadow-cli"
         self._start(
-            ["freerdp-shadow-cli", f"/ipc-socket:{server}", "/sec:tls", "-auth",
+            [program, f"/ipc-socket:{server}", "/sec:tls", "-auth",
              "+may-interact" if self._control else "-may-interact"],
             subprocess.DEVNULL)
         self._wait(SERVER_START_TIMEOUT, server.exists)
         if not server.exists():
-            raise OSError("freerdp-shadow-cli did not start, or the user stopped the sharing at once")
+            raise OSError(f"{program} did not start, or the user stopped the sharing at once")
+        self._relay(server)
+
+    def _relay(self, server: Path) -> None:
+        os.environ["XAUTHORITY"] = self._environment["XAUTHORITY"]
+        display = SharedDisplay()
+        player = InputPlayer(display) if self._control and has_xfree86_keycodes(display) else None
         certificate = self._directory / ".config/freerdp/shadow/shadow.crt"
         listener = socket.socket(socket.AF_UNIX)
         listener.bind(str(self._directory / "socket"))
@@ -97,8 +107,9 @@ class Sharing:
         # FreeRDP writes the end of a C string into the file.
         shown = ssl.PEM_cert_to_DER_cert(certificate.read_text().rstrip("\0"))
         print("accepted", hashlib.sha256(shown).hexdigest(), flush=True)
-        self._end_after(lambda: shadow_relay.serve(listener, server, certificate))
+        self._end_after(lambda: shadow_relay.serve(listener, server, certificate, display.monitor, player))
         self._wait(float("inf"))
+        display.end_input()
 
     def _window(self, title: str, text: str, options: list[str], errors: int) -> "subprocess.Popen[bytes]":
         # The blank keeps a name that begins with a hyphen from being read as an option.
