@@ -1,15 +1,11 @@
 package io.usher.node.web;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.usher.node.testing.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The files of the console as they lie in the build. */
@@ -41,26 +37,7 @@ public final class ConsoleFiles {
 
     /** Runs a script of {@code src/test/console} in a folder beside those of the console; skips without Node. */
     public static void runBeside(String test, Path folder) throws IOException, InterruptedException {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(place -> Files.isExecutable(Path.of(place, "node"))),
-                "the scripts of the console are tried out by Node");
-        for (String script : scripts().toList()) {
-            Files.writeString(folder.resolve(script), text(script));
-        }
-        Files.copy(SourceTree.resolve("broker-node/web/src/test/console").resolve(test), folder.resolve(test));
-        // Without it Node takes the scripts for something else than modules.
-        Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
-        Path output = folder.resolve("output.txt");
-
-        Process node = new ProcessBuilder("node", test)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-
-        assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(node.exitValue()).as(Files.readString(output)).isZero();
+        NodeScript.runBeside(folder(), SourceTree.resolve("broker-node/web/src/test/console/" + test), folder);
     }
 
     private static Path folder() {

@@ -150,6 +150,7 @@ public final class Portal implements AutoCloseable {
         new FactorRoutes(brokers, cookies).addTo(router);
         new LaunchRoutes(brokers, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
+        router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         router.get("/api/desktop")
                 .handler(new DesktopRoute(
                         brokers, cookies, new HostConnector(vertx, config.windows()), replies, metrics));
@@ -157,12 +158,16 @@ public final class Portal implements AutoCloseable {
         HealthRoute health = new HealthRoute(brokers);
         health.keepInTouch(vertx);
         router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(health);
-        router.getWithRegex("/console").handler(context -> context.redirect("/console/"));
-        router.get("/console/*").handler(Replies.files("/console", StaticFiles.console()));
-        router.get().handler(Replies.files("", new StaticFiles("/io/usher/node/gateway/portal/pages")));
+        addPages(router);
         // Otherwise Vert.x logs every malformed URL, and anyone can send those.
         router.errorHandler(400, replies::failed);
         return router;
+    }
+
+    private static void addPages(Router router) {
+        router.getWithRegex("/console").handler(context -> context.redirect("/console/"));
+        router.get("/console/*").handler(Replies.files("/console", StaticFiles.console()));
+        router.get().handler(Replies.files("", new StaticFiles("/io/usher/node/gateway/portal/pages")));
     }
 
     private Future<?> listen(HttpServerOptions options, Router router) {

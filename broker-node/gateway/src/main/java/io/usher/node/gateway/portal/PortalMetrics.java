@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 final class PortalMetrics {
     private final Gauge desktops;
     private final Counter passwords;
+    private final Counter clientCrashes;
 
     PortalMetrics(PrometheusRegistry registry) {
         this.desktops = Gauge.builder()
@@ -19,6 +20,14 @@ final class PortalMetrics {
                 .help("Password checks since the gateway started.")
                 .labelNames("verdict")
                 .register(registry);
+        this.clientCrashes = Counter.builder()
+                .name("usher_portal_client_crashes")
+                .help("Crashes of the RDP client that browser tabs have reported since the gateway started.")
+                .register(registry);
+    }
+
+    void clientCrashed() {
+        clientCrashes.inc();
     }
 
     void desktopOpened() {

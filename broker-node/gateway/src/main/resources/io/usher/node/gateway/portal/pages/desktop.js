@@ -1,6 +1,7 @@
 // The page of one desktop or application: gets a seat, connects, and comes back until there is a reason to stop.
 import { Refusal, pause } from "./api.js";
 import { keepDesktopClipboard } from "./clipboard.js";
+import { CRASHED, untilCrash } from "./crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
@@ -75,6 +76,9 @@ async function work() {
   let seat = await obtainSeat(opening);
   for (let failures = 0; ;) {
     const { reason, wasShown } = await connect(seat);
+    if (reason === CRASHED) {
+      return opening.recoverFromCrash(seat);
+    }
     if (reason === "host_closed" && wasShown) {
       return whyTheHostClosed(seat);
     }
@@ -151,8 +155,8 @@ async function connect({ launch, blocked = [] }) {
     screen.focusNewScreen();
     setTimeout(onChange, LOGON);
   };
-  const reason = await screen.showDesktop(
-    { ...used, launch, onConnected, interruption: Promise.race([interruption, switched]) });
+  const reason = await untilCrash(() => screen.showDesktop(
+    { ...used, launch, onConnected, interruption: Promise.race([interruption, switched]) }));
   onSwitch = undefined;
   connection.abort();
   return { reason, wasShown };

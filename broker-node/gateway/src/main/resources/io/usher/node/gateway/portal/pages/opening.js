@@ -1,6 +1,8 @@
 // One click on a tile: what the page asks the brokers for, and what it shows about the result.
 import { Refusal, call, pause } from "./api.js";
 import { setTitle, showMessage } from "./branding.js";
+import { CRASHED, restartClient } from "./crash.js";
+import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { problem, text } from "./texts.js";
 
@@ -156,6 +158,20 @@ export class Opening {
       await pause(STARTING_INTERVAL);
     }
     return undefined;
+  }
+
+  /**
+   * Returns to the session with a new RDP client, and never resolves.
+   * @param {Seat} seat
+   */
+  async recoverFromCrash(seat) {
+    showProgress(text("interrupted"), text("comingBack"));
+    // A page that has not heard of its session yet would start the application a second time.
+    await this.refresh(seat);
+    await restartClient(() => {
+      const [headline, detail, action] = this.end(CRASHED);
+      return offer(headline, detail, action);
+    });
   }
 
   /**

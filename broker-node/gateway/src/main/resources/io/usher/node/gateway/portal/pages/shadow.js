@@ -1,10 +1,12 @@
 // The help desk's view of a user's session: asks the user, and shows the screen until either of them stops.
 import { Refusal, call } from "./api.js";
 import { setTitle } from "./branding.js";
+import { CRASHED, isRestart, restartClient, untilCrash } from "./crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { focusNewScreen, showDesktop } from "./screen.js";
 
+const QUESTION_SHOWN = "The question is on their screen.";
 const NOT_SHARED = "The screen can’t be shared";
 /** @type {Record<string, [string, string]>} */
 const ENDINGS = {
@@ -12,6 +14,7 @@ const ENDINGS = {
   unanswered: ["The user didn’t answer", "The question stays on their screen for a minute. Nothing was shared."],
   stopped: ["You stopped the sharing", "The user’s session keeps running."],
   host_closed: ["The sharing has ended", "The user stopped it, resized their window or disconnected."],
+  [CRASHED]: ["The viewer keeps crashing", "The user’s session keeps running. The gateway’s log has details."],
   unauthenticated: ["You are signed out", "Sign in at the portal, and open the session again from the console."],
   permission_denied: [NOT_SHARED, "You need the role operator or admin. An administrator can grant it."],
   session_not_found: [NOT_SHARED, "This session has ended."],
@@ -27,15 +30,26 @@ const control = parameters.get("mode") === "control";
 
 setTitle("Remote help");
 // Asking is a click of its own, so that a link from elsewhere cannot put a question on a user's screen.
-await offer(control ? "Control this session" : "Watch this session",
-  "The user has to agree, and sees a notice with your name until one of you stops.", "Ask the user");
+if (!isRestart) {
+  await offer(control ? "Control this session" : "Watch this session",
+    "The user has to agree, and sees a notice with your name until one of you stops.", "Ask the user");
+}
+let waitingDetail = isRestart ? `The viewer crashed and was restarted. ${QUESTION_SHOWN}` : QUESTION_SHOWN;
 for (;;) {
-  const [headline, detail] = await help().then(ending, explain);
+  const end = await help().then(ending, explain);
+  const offerToAsk = () => offer(end[0], end[1], "Ask again");
+  waitingDetail = QUESTION_SHOWN;
   required("stop").hidden = true;
   // The last picture is the user's, and no longer shared.
   required("curtain").className = "";
   required("name").textContent = "Remote help";
-  await offer(headline, detail, "Ask again");
+  if (end === ENDINGS[CRASHED]) {
+    // Consent holds for one connection, so the new client has to ask for it again.
+    showProgress("Restarting the viewer…");
+    await restartClient(offerToAsk);
+  } else {
+    await offerToAsk();
+  }
 }
 
 /** Resolves with the reason why it is over. */
@@ -44,10 +58,10 @@ async function help() {
   showProgress("Asking the user…");
   let answer = await call("shadow", request);
   while (answer.outcome === "waiting") {
-    showProgress(`Waiting for ${answer.user} to agree…`, "The question is on their screen.");
+    showProgress(`Waiting for ${answer.user} to agree…`, waitingDetail);
     answer = await call("shadow", request);
   }
-  return answer.outcome === "accepted" ? show(answer) : answer.outcome;
+  return answer.outcome === "accepted" ? untilCrash(() => show(answer)) : answer.outcome;
 }
 
 /** @param {{launch: string, user: string}} answer */

@@ -3,6 +3,8 @@
  * every two seconds, a JSON object about the host, and at the end the reason. The client opens its socket itself and
  * knows nothing of these texts or of sound, so its class of sockets hands it one that takes them out.
  */
+import { crashed } from "./crash.js";
+import { HostStream } from "./host-stream.js";
 import { SoundChannel } from "./sound-channel.js";
 import { play } from "./speaker.js";
 
@@ -54,7 +56,7 @@ function takeSoundOut(socket) {
   socket.addEventListener("message", (event) => {
     if (!channel) {
       // The first message is the gateway's answer, and no RDP.
-      channel = new SoundChannel((packet) => socket.send(packet), play);
+      channel = new HostStream(new SoundChannel((packet) => socket.send(packet), play));
     } else if (event.isTrusted) {
       const { buffer } = channel.filter(new Uint8Array(event.data));
       if (buffer !== event.data) {
@@ -83,6 +85,7 @@ function watch(socket, ended, onHost) {
     ended(reason);
     socket.close();
   }
+  crashed.then(end);
   socket.addEventListener("close", () => end("unreachable"));
   socket.addEventListener("message", (event) => {
     heard = performance.now();

@@ -5,8 +5,8 @@
  * so the page gives it one and takes the channel out of the host's stream. This module can go when IronRDP's web client
  * has a backend for rdpsnd.
  */
+import { TPKT, bigEndian, join, littleEndian, twoBytes } from "./bytes.js";
 
-const TPKT = 3;
 /** Where MCS begins, behind TPKT and X.224. */
 const MCS = 7;
 const ATTACH_USER_CONFIRM = 0x2e;
@@ -30,45 +30,10 @@ const PCM = 1;
 /** The last version in which every block of samples follows a Wave Info. */
 const VERSION = 5;
 
-/** @type {(bytes: Uint8Array, at: number) => number} */
-const littleEndian = (bytes, at) => bytes[at] | bytes[at + 1] << 8;
-/** @type {(bytes: Uint8Array, at: number) => number} */
-const bigEndian = (bytes, at) => bytes[at] << 8 | bytes[at + 1];
-/** @type {(value: number) => number[]} */
-const twoBytes = (value) => [value & 0xff, value >> 8];
-
-/** @param {Uint8Array[]} parts */
-function join(parts) {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  parts.reduce((at, part) => {
-    whole.set(part, at);
-    return at + part.length;
-  }, 0);
-  return whole;
-}
-
-/**
- * Returns the length of the packet at the start, which is TPKT or on the fast path; 0 while that is unknown.
- * @param {Uint8Array} bytes
- */
-function packetLength(bytes) {
-  if (bytes.length < 4) {
-    return 0;
-  }
-  if (bytes[0] === TPKT) {
-    return bigEndian(bytes, 2);
-  }
-  return bytes[1] & 0x80 ? bigEndian(bytes, 1) & 0x7fff : bytes[1];
-}
-
 /** The channel of one connection. */
 export class SoundChannel {
   #send;
   #play;
-  /** The start of a packet that cannot be judged yet. */
-  #held = new Uint8Array();
-  /** How much is still to come of a picture, which passes as it arrives. */
-  #passing = 0;
   /** @type {number[]} */
   #user = [];
   #channel = 0;
@@ -87,37 +52,10 @@ export class SoundChannel {
   }
 
   /**
-   * Takes the next bytes of the host, and returns those for the RDP client: the same array if that is all of them.
-   * @param {Uint8Array<ArrayBuffer>} bytes
-   */
-  filter(bytes) {
-    let rest = this.#held.length > 0 ? join([this.#held, bytes]) : bytes;
-    let isUnchanged = rest === bytes;
-    const passed = [];
-    while (rest.length > 0) {
-      const length = this.#passing || packetLength(rest);
-      const isPicture = this.#passing > 0 || rest[0] !== TPKT;
-      if (length === 0 || !isPicture && length > rest.length) {
-        break;
-      }
-      const part = rest.subarray(0, length);
-      this.#passing = length - part.length;
-      if (isPicture || !this.#take(part)) {
-        passed.push(part);
-      } else {
-        isUnchanged = false;
-      }
-      rest = rest.subarray(length);
-    }
-    this.#held = rest.slice();
-    return isUnchanged && rest.length === 0 ? bytes : join(passed);
-  }
-
-  /**
    * Returns whether a TPKT packet belongs to this channel.
    * @param {Uint8Array} packet
    */
-  #take(packet) {
+  take(packet) {
     if (packet[MCS] === ATTACH_USER_CONFIRM) {
       this.#user = [...packet.subarray(MCS + 2, MCS + 4)];
     }
