@@ -120,12 +120,12 @@ class ShareScreenTest(SharingTest):
 class ControlTest(SharingTest):
     """On a display with the key codes that xorgxrdp has."""
 
-    def start(self, mode):
+    def start(self):
         subprocess.run(["setxkbmap", "-rules", "base", "-model", "pc104", "us"], env=self.env, check=True)
         self.spawn(["xev", "-root", "-event", "keyboard", "-event", "button"],
                    stdout=self.enter(open(self.home / "events", "w")))
         until(lambda: "KeyPress" in self.run_tool("xwininfo", "-root", "-events"), "xev listens")
-        client = self.connect(mode)
+        client = self.connect("control")
         client.sendall(connect_initial(b"cliprdr"))
         self.assertEqual(b"\x03", client.recv(1))
         return client
@@ -142,13 +142,13 @@ class ControlTest(SharingTest):
             "Home": 0xE047, "End": 0xE04F, "Prior": 0xE049, "Next": 0xE051, "Insert": 0xE052, "Delete": 0xE053,
             "Print": 0xE037, "Pause": 0xE046, "Control_R": 0xE01D, "Alt_R": 0xE038, "Super_L": 0xE05B,
             "Super_R": 0xE05C, "Menu": 0xE05D, "KP_Enter": 0xE01C, "KP_Divide": 0xE035, "Num_Lock": 0xE045}
-        client = self.start("control")
+        client = self.start()
         for byte in fast_path(*(key(code, down) for code in keys.values() for down in (True, False))):
             client.sendall(bytes([byte]))
         self.assert_events("Press", list(keys))
 
     def test_mouse_and_keys_keep_their_order_and_nothing_stays_pressed(self):
-        client = self.start("control")
+        client = self.start()
         right_click = fast_path(mouse(0xA000, 300, 200), mouse(0x2000, 300, 200))
         wheel_down = fast_path(mouse(0x0388))
         client.sendall(right_click + fast_path(key(0x1D, True)) + wheel_down)
@@ -160,5 +160,5 @@ class ControlTest(SharingTest):
         self.assert_events("Release", ["3", "5", "Control_L"])
 
     def test_a_truncated_event_ends_the_sharing(self):
-        self.start("control").sendall(fast_path(mouse(0x9000)[:-1]))
+        self.start().sendall(fast_path(mouse(0x9000)[:-1]))
         self.assertEqual(0, self.sharing.wait(TIMEOUT))
