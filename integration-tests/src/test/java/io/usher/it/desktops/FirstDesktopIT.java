@@ -13,5 +13,6 @@ import org.junit.platform.suite.api.Suite;
     SiteLossStories.class,
     SiteSecurityStories.class,
     SoundStories.class,
+    TabStories.class,
 })
 class FirstDesktopIT {}

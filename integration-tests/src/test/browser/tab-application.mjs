@@ -1,0 +1,27 @@
+// The tab follows an application while its window is covered, restored and maximized: TabStories.
+import assert from "node:assert/strict";
+import { inSession, open, signIn, withPage } from "./installed-site.mjs";
+import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
+
+const [portal, user, password] = process.argv.slice(2);
+
+await withPage(async (page) => {
+  const crashes = await watchCrashes(page);
+  await signIn(page, portal, user, password);
+  await open(page, "editor");
+  const editor = await awaitWindow(user, "Mousepad");
+  let picture = await awaitMatch(page, user);
+
+  await inSession(user, `wmctrl -i -r ${editor} -b remove,maximized_vert,maximized_horz`);
+  picture = await awaitMatch(page, user, picture);
+  await inSession(user, "xterm -T Cover -bg navy -fg white -hold -e cat /etc/passwd >/dev/null 2>&1 &");
+  await awaitWindow(user, "Cover");
+  picture = await awaitMatch(page, user, picture);
+  await inSession(user, `wmctrl -i -r ${editor} -b add,maximized_vert,maximized_horz; wmctrl -i -a ${editor}`);
+  await awaitMatch(page, user, picture);
+
+  await page.reload();
+  await awaitMatch(page, user);
+  await page.screenshot({ path: "target/pictures/tab-application.png" });
+  assert.deepEqual([...crashes, ...page.faults], []);
+}, { viewport: { width: 1100, height: 700 } });
