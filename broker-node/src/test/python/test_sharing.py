@@ -159,6 +159,10 @@ class ControlTest(SharingTest):
 
         self.assert_events("Release", ["3", "5", "Control_L"])
 
+    def test_only_the_client_repeats_a_key(self):
+        self.start().sendall(fast_path(key(0x1E, True), key(0x1E, True), key(0x30, True)))
+        self.assert_events("Release", ["a", "a", "b"])
+
     def test_a_truncated_event_ends_the_sharing(self):
         self.start().sendall(fast_path(mouse(0x9000)[:-1]))
         self.assertEqual(0, self.sharing.wait(TIMEOUT))

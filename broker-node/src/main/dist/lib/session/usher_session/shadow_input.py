@@ -34,6 +34,8 @@ KEYCODES = {
     0x70: 208, 0x73: 211, 0x79: 129, 0x7B: 131, 0x7D: 133,  # Kana, Ro, Henkan, Muhenkan, Yen
     0x72: 121, 0x71: 122,  # Hangul, Hanja
 }
+# Shift, Ctrl, Alt and Windows, left and right, and Caps Lock.
+MODIFIERS = {KEYCODES[scancode] for scancode in (0x2A, 0x36, 0x1D, 0xE01D, 0x38, 0xE038, 0xE05B, 0xE05C, 0x3A)}
 
 
 def has_xfree86_keycodes(display: SharedDisplay) -> bool:
@@ -74,8 +76,12 @@ class InputPlayer:
 
     def _key(self, flags: int, scancode: int) -> None:
         keycode = KEYCODES.get(0xE000 | scancode if flags & KEY_EXTENDED else scancode)
-        if keycode:
-            self._display.key(keycode, not flags & KEY_RELEASED)
+        down = not flags & KEY_RELEASED
+        if keycode and keycode in MODIFIERS:
+            self._display.key(keycode, down)
+        elif keycode and down:
+            # The X server would repeat a key whose release the network delays. The client repeats one that is held.
+            self._display.tap(keycode)
 
     def _mouse(self, kind: int, flags: int, x: int, y: int) -> None:
         wheel = WHEEL_BUTTONS.get(flags & WHEEL_FLAGS)

@@ -1,9 +1,13 @@
 """The X display that is being shared, through libraries that FreeRDP's shadow server depends on."""
 
+import os
+import subprocess
 import threading
 from ctypes import CDLL, POINTER, Structure, byref, c_int, c_short, c_ubyte, c_ulong, c_void_p
 from typing import NamedTuple
 
+# The id that every X server gives to the device from which simulated keys come.
+_XTEST_KEYBOARD = "5"
 _NO_DELAY = c_ulong(0)
 
 
@@ -39,31 +43,41 @@ class SharedDisplay:
     def keycode(self, keysym: int) -> int:
         return int(self._xlib.XKeysymToKeycode(self._display, c_ulong(keysym)))
 
+    def adopt_layout(self) -> None:
+        """Gives simulated keys the user's layout. xorgxrdp copies only part of it, without what AltGr types."""
+        name = os.environ["DISPLAY"]
+        layout = subprocess.check_output(["xkbcomp", name, "-"], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        subprocess.run(["xkbcomp", "-i", _XTEST_KEYBOARD, "-", name], input=layout, capture_output=True, check=True)
+
     def key(self, keycode: int, down: bool) -> None:
         self._press("XTestFakeKeyEvent", keycode, down)
+
+    def tap(self, keycode: int) -> None:
+        self._send("XTestFakeKeyEvent", (keycode, True), (keycode, False))
 
     def button(self, number: int, down: bool) -> None:
         self._press("XTestFakeButtonEvent", number, down)
 
     def move(self, x: int, y: int) -> None:
-        self._send("XTestFakeMotionEvent", 0, self.monitor.x + x, self.monitor.y + y)
+        self._send("XTestFakeMotionEvent", (0, self.monitor.x + x, self.monitor.y + y))
 
     def end_input(self) -> None:
         """Releases what the helper still holds down, which would stay pressed for the user."""
         with self._lock:
             for function, code in self._held:
-                self._send(function, code, False)
+                self._send(function, (code, False))
             self._takes_input = False
 
     def _press(self, function: str, code: int, down: bool) -> None:
         with self._lock:
             (self._held.add if down else self._held.discard)((function, code))
-            self._send(function, code, down)
+            self._send(function, (code, down))
 
-    def _send(self, function: str, *arguments: int) -> None:
+    def _send(self, function: str, *events: tuple[int, ...]) -> None:
         with self._lock:
             if self._takes_input:
-                getattr(self._xtest, function)(self._display, *arguments, _NO_DELAY)
+                for arguments in events:
+                    getattr(self._xtest, function)(self._display, *arguments, _NO_DELAY)
                 self._xlib.XSync(self._display, True)
 
     def _first_monitor(self) -> Monitor:

@@ -56,7 +56,7 @@ class Sharing:
                 print(refusal, flush=True)
             else:
                 self._share()
-        except OSError as error:
+        except (OSError, subprocess.CalledProcessError) as error:
             print("failed", error, flush=True)
         finally:
             for child in self._children:
@@ -99,6 +99,8 @@ class Sharing:
     def _relay(self, server: Path) -> None:
         os.environ["XAUTHORITY"] = self._environment["XAUTHORITY"]
         display = SharedDisplay()
+        if self._control:
+            display.adopt_layout()
         player = InputPlayer(display) if self._control and has_xfree86_keycodes(display) else None
         certificate = self._directory / ".config/freerdp/shadow/shadow.crt"
         listener = socket.socket(socket.AF_UNIX)
