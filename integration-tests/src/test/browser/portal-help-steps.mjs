@@ -83,8 +83,11 @@ export async function getHelp(browser, portal, page) {
   await step("alice lets her control, and stops the sharing", async () => {
     await ask(helper, link("control"));
     await allow(alice, helper);
-    await typeAsHelper(helper, "touch helped\n");
-    await until("carol's command has run", () => hasFile("helped"));
+    await typeAsHelper(helper, "touch helped");
+    await helper.keyboard.press("ArrowLeft");
+    await type(helper, "\n");
+    // The shell has no line editing, so the key's escape sequence becomes part of the name.
+    await until("carol's command has run", () => hasFile("helped\x1b[D"));
     assert.equal(hasFile("watched"), false);
     await click(alice, NOTICE, LAST_BUTTON);
     await helper.getByText("The sharing has ended").waitFor();
