@@ -1,9 +1,10 @@
-// What the parts of the story of applications share: the help desk's view of the site, and checks on a user's session.
+// What the stories of applications share: the help desk's view of the site, and checks on a user's session.
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
+import { request } from "playwright-core";
 import { PORTAL } from "./application-clients.mjs";
 import { screensOf } from "./lab-hosts.mjs";
-import { until } from "./portal-steps.mjs";
+import { site, until, visit } from "./portal-steps.mjs";
 
 export const EDITOR = /^\S*mousepad.* - Mousepad$/i;
 export const CALCULATOR = /galculator/;
@@ -12,15 +13,23 @@ export const MESSAGE = /^usher-message/;
 
 const TILES = { calc: "Calculator", desktop: "Office desktop", editor: "Text editor", term: "Terminal" };
 
-// The page of a signed-in administrator; set by the story.
-export const helpDesk = {};
+const helpDesk = await request.newContext({ extraHTTPHeaders: { origin: PORTAL.slice(0, -1) }, timeout: 90_000 });
+await post("api/sign-in", { user: "helpdesk", password: site.passwords.helpdesk });
 
-// Calls the API as the console does, which is much quicker than a command.
+async function post(path, data) {
+  const response = await helpDesk.post(PORTAL + path, { data });
+  assert.ok(response.ok(), `${path}: ${await response.text()}`);
+  return response;
+}
+
+// Calls the API as the console does, which is cheap enough for polling.
 export async function call(method, data = {}) {
-  const response = await helpDesk.page.request.post(`${PORTAL}console/usher.v1.${method}`,
-    { data, headers: { origin: PORTAL.slice(0, -1) }, timeout: 90_000 });
-  assert.ok(response.ok(), `${method}: ${await response.text()}`);
-  return response.json();
+  return (await post(`console/usher.v1.${method}`, data)).json();
+}
+
+// Returns the page of the help desk, which has searched the console.
+export async function findInConsole(browser, text) {
+  return visit(browser, `${PORTAL}console/#find=${text}`, { storageState: await helpDesk.storageState() });
 }
 
 export async function sessionsOf({ user }) {

@@ -5,11 +5,11 @@ import { output, start } from "./lab-hosts.mjs";
 import { type } from "./portal-desktop-steps.mjs";
 import { picture, signIn, site, until, visit } from "./portal-steps.mjs";
 
-export const PORTAL = `http://127.0.0.1:${site.port}/`;
+export const PORTAL = site.portal;
 const BAR_HEIGHT = 40;
 
 export async function signedIn(browser, name) {
-  const user = site.users.find((each) => each.name === name);
+  const user = site.users[name];
   const page = await visit(browser, PORTAL);
   await signIn(page, user.name, user.password);
   await page.getByRole("link", { name: "Office desktop" }).waitFor();

@@ -1,20 +1,28 @@
-// Settings of the site on real hosts, with a stock client. A step begins without a session unless it says so.
+// Settings of the site on real hosts, with a stock client. Each function is a story.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import {
-  CALCULATOR, TERMINAL, assertSameScreen, awaitNoSession, awaitRunning, awaitScreen, call, closeWindow, sessionsOf
+  CALCULATOR, TERMINAL, assertSameScreen, awaitInput, awaitNoSession, awaitRunning, awaitScreen, call, closeWindow,
+  sessionsOf
 } from "./application-checks.mjs";
+import { usher } from "./commands.mjs";
 import { screensOf } from "./lab-hosts.mjs";
-import { site, until, usher } from "./portal-steps.mjs";
+import { change } from "./portal-lab.mjs";
+import { site, until } from "./portal-steps.mjs";
 
 async function assignAndConnect(client, resource, ...options) {
-  usher("assign", `--user=${client.user.name}`, resource, `--rdp=${client.file}`, ...options);
+  await usher("assign", `--user=${client.user.name}`, resource, `--rdp=${client.file}`, ...options);
   assert.doesNotMatch(readFileSync(client.file, "utf8"), /alternate shell/);
   await client.connect(client.file);
 }
 
+function allowSeveralSessions({ sharing }) {
+  return change(`pool update desktops --one-session-per-user=false --session-sharing=${sharing}`,
+    "pool update desktops --one-session-per-user=true --session-sharing=false");
+}
+
 async function endSessions(client) {
-  usher("session", "log-off", `--user=${client.user.name}`, "--yes");
+  await usher("session", "log-off", `--user=${client.user.name}`, "--yes");
   await client.awaitEnd();
   await awaitNoSession(client);
 }
@@ -40,7 +48,7 @@ export async function refuseCommandOfClient(client) {
 export async function freeLicence(client, otherUser) {
   const forecast = async () => (await call("WhatIfService/Forecast",
     { logon: { user: otherUser.name, resource: "resources/calc" } })).decision;
-  usher("resource", "update", "calc", "--concurrent-user-limit=1");
+  await change("resource update calc --concurrent-user-limit=1", "resource update calc --concurrent-user-limit=0");
   await client.open("Text editor");
   await awaitScreen(client);
   const { name } = await awaitRunning(client, "editor");
@@ -53,13 +61,15 @@ export async function freeLicence(client, otherUser) {
   await closeWindow(client, CALCULATOR);
   assert.equal((await awaitRunning(client, "editor")).name, name);
   assert.ok((await forecast()).chosenHost);
-  usher("resource", "update", "calc", "--concurrent-user-limit=0");
 }
 
-// The user has the editor open, from the step before.
 export async function keepOneSessionPerScreen(client) {
-  usher("pool", "update", "desktops", "--one-session-per-user=false");
-  usher("assign", `--user=${client.user.name}`, "calc", `--rdp=${client.file}`);
+  await assignAndConnect(client, "editor");
+  await awaitRunning(client, "editor");
+  await awaitScreen(client);
+  await awaitInput(client);
+  await allowSeveralSessions({ sharing: false });
+  await usher("assign", `--user=${client.user.name}`, "calc", `--rdp=${client.file}`);
   await client.disconnect();
   await client.connect(client.file);
   await until("the calculator has a session of its own", async () =>
@@ -78,7 +88,7 @@ export async function keepOneSessionPerScreen(client) {
 }
 
 export async function shareSession(client) {
-  usher("pool", "update", "desktops", "--session-sharing=true");
+  await allowSeveralSessions({ sharing: true });
   await assignAndConnect(client, "editor");
   await awaitScreen(client);
   await awaitRunning(client, "editor");
@@ -90,6 +100,7 @@ export async function shareSession(client) {
 }
 
 export async function prelaunch(client) {
+  await allowSeveralSessions({ sharing: true });
   await assignAndConnect(client, "calc", "--prelaunch");
   const screen = await awaitScreen(client);
   const early = await screen.awaitWindow(CALCULATOR);

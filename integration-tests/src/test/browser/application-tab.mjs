@@ -89,7 +89,7 @@ async function closeCalculator(tab) {
   await awaitRunning(tab, "editor");
 }
 
-// Prints the time from the click to the window beside the program's own start time. The calculator stays open.
+// Prints the time from the click to the window beside the program's own start time. Only the editor is open.
 export async function measureSecondApplication(tab) {
   const { page, screen } = tab;
   const environment = (await screen.environmentOf(tab.editor.pid)).filter((line) => !line.startsWith("USHER_"));
@@ -106,10 +106,7 @@ export async function measureSecondApplication(tab) {
     const times = [own.appeared - own.begun, click.appeared - click.begun, performance.now() - click.begun];
     lines.push(`${round}`.padStart(5) + times.map((time) => `${Math.round(time)} ms`.padStart(17)).join(""));
     await awaitRunning(tab, "editor", "calc");
-    if (round < ROUNDS) {
-      await closeCalculator(tab);
-    }
+    await closeCalculator(tab);
   }
-  tab.calculator = await screen.awaitWindow(CALCULATOR);
   console.log(["round   own start time  click to window click to picture", ...lines].join("\n"));
 }

@@ -1,11 +1,11 @@
-// What every tile has to do, for either kind of client. Each step begins where the one before it has ended.
+// What every tile has to do, for either kind of client. The steps keep its windows and session in the client.
 import assert from "node:assert/strict";
 import {
   CALCULATOR, EDITOR, MESSAGE, TERMINAL, assertRunningTiles, assertSameScreen, awaitInput, awaitNoSession, awaitRunning,
-  awaitScreen, closeWindow, helpDesk, sessionsOf
+  awaitScreen, closeWindow, findInConsole, sessionsOf
 } from "./application-checks.mjs";
-import { PORTAL } from "./application-clients.mjs";
-import { picture, until, usher } from "./portal-steps.mjs";
+import { usher } from "./commands.mjs";
+import { picture, until } from "./portal-steps.mjs";
 
 const UNSAVED = "unsaved work";
 const MESSAGE_TITLE = "Grüße vom Helpdesk";
@@ -38,8 +38,7 @@ async function messageText(screen, { id, width, height }) {
   });
 }
 
-export async function openFirstApplication(client) {
-  await assertRunningTiles(client);
+export async function openEditor(client) {
   await client.open("Text editor");
   const screen = await awaitScreen(client);
   client.editor = await awaitMaximized(client, EDITOR);
@@ -49,7 +48,11 @@ export async function openFirstApplication(client) {
   await client.type(UNSAVED);
   await assertSelectAllGives(client, UNSAVED);
   client.session = (await awaitRunning(client, "editor")).name;
-  await client.picture("1-first-application");
+}
+
+export async function openFirstApplication(client) {
+  await assertRunningTiles(client);
+  await openEditor(client);
   await assertRunningTiles(client, "editor");
 }
 
@@ -71,7 +74,6 @@ export async function showDialog(client) {
   await client.screen.awaitInFront(dialog);
   assert.ok(!await client.screen.isMaximized(dialog));
   assert.ok(dialog.width < 800 && dialog.height < 320, JSON.stringify(dialog));
-  await client.picture("2-dialog");
   await client.screen.close(dialog);
   await client.screen.awaitNoWindow(/Save Changes/);
 }
@@ -84,7 +86,6 @@ export async function openSecondApplication(client) {
   assert.equal((await awaitRunning(client, "editor", "calc")).name, client.session);
   await assertRunningTiles(client, "editor", "calc");
   await awaitInput(client);
-  await client.picture("3-second-application");
 }
 
 export async function switchAndRaise(client) {
@@ -103,7 +104,8 @@ export async function switchAndRaise(client) {
 
 export async function showMessage(client, name) {
   const { screen } = client;
-  usher("session", "message", `--user=${client.user.name}`, `--title=${MESSAGE_TITLE}`, `--text=${MESSAGE_TEXT}`);
+  await usher("session", "message", `--user=${client.user.name}`,
+    `--title=${MESSAGE_TITLE}`, `--text=${MESSAGE_TEXT}`);
   const [window, size] = [await screen.awaitWindow(MESSAGE), await screen.size()];
   assert.equal(window.title, MESSAGE_TITLE);
   assert.ok(window.width < size.width && window.height < size.height, JSON.stringify(window));
@@ -132,7 +134,6 @@ export async function openDesktopOverApplications(client) {
   await assertSameScreen(client);
   assert.equal((await awaitRunning(client, "editor", "calc", "desktop")).name, client.session);
   await awaitInput(client);
-  await client.picture("5-desktop-over-applications");
   await client.open("Text editor");
   await screen.awaitInFront(client.editor);
   await awaitInput(client);
@@ -160,7 +161,6 @@ export async function openApplicationOnDesktop(client) {
   await awaitRunning(client, "editor", "calc", "desktop");
   await assertRunningTiles(client, "editor", "calc", "desktop");
   await awaitInput(client);
-  await client.picture("6-application-on-desktop");
 }
 
 export async function logOff(client) {
@@ -187,16 +187,15 @@ export async function failToStart(client) {
   const screen = await awaitScreen(client);
   const window = await screen.awaitWindow(MESSAGE);
   await awaitInput(client);
-  await client.picture("8-failed-launch");
+  await client.picture("failed-launch");
   assert.match(await messageText(screen, window), /^Ledger could not be started\./);
   await screen.close(window);
   await client.awaitEnd(/Ledger. could not be started/);
   await awaitNoSession(client);
 }
 
-export async function showToHelpDesk({ user, screen }) {
-  const page = await helpDesk.page.context().newPage();
-  await page.goto(`${PORTAL}console/#find=hosts/${screen.host.name}`);
+export async function showToHelpDesk(browser, { user, screen }) {
+  const page = await findInConsole(browser, `hosts/${screen.host.name}`);
   await page.getByText("The session helper is set up.").waitFor();
   await page.getByRole("link", { name: user.name, exact: true }).click();
   await page.getByRole("heading", { name: user.name, level: 1 }).waitFor();
@@ -204,11 +203,10 @@ export async function showToHelpDesk({ user, screen }) {
   await page.close();
 }
 
-export async function explainFailure({ user, kind }) {
-  const page = await helpDesk.page.context().newPage();
-  await page.goto(`${PORTAL}console/#find=${user.name}`);
+export async function explainFailure(browser, { user, kind }) {
+  const page = await findInConsole(browser, user.name);
   const row = page.getByRole("table", { name: "Failed launches" }).getByRole("row").nth(1);
   assert.match(await row.innerText(), /ledger.*127.*ledgr: not found/s);
-  await picture(page, `applications-${kind}-9-help-desk`);
+  await picture(page, `applications-${kind}-help-desk`);
   await page.close();
 }

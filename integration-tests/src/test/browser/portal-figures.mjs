@@ -1,5 +1,5 @@
 /*
- * Measures desktops in tabs through one gateway, and then the same desktops in xfreerdp through another: PortalIT.
+ * Measures desktops in tabs through one gateway, and then the same desktops in xfreerdp through another: TabBenchmark.
  * Every desktop shows a clock that ticks once a second. Times are those of the first user, beside all the others.
  */
 import { spawn } from "node:child_process";

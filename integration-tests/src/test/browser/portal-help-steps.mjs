@@ -1,10 +1,12 @@
-// The help desk watches and controls a real desktop: part of PortalIT.
+// The help desk watches and controls a real desktop: part of PortalStories.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { usher } from "./commands.mjs";
 import { screensOf } from "./lab-hosts.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
-import { picture, signIn, site, step, until, usherAsync, visit } from "./portal-steps.mjs";
+import { change } from "./portal-lab.mjs";
+import { picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const QUESTION = /Allow remote help/;
 const NOTICE = /Your screen is shared/;
@@ -55,8 +57,8 @@ function awaitNothingLeft({ screen }) {
 
 // Alice has a desktop in "page", and carol joins the help desk.
 export async function getHelp(browser, portal, page) {
-  const alice = { page, screen: (await screensOf(site.alice))[0] };
-  const [session] = (await usherAsync("session", "list", "--user=alice")).sessions;
+  const alice = { page, screen: (await screensOf(site.users.alice))[0] };
+  const [session] = (await usher("session", "list", "--user=alice")).sessions;
   const link = (mode) => `${portal}shadow.html?session=${session.name.replace("sessions/", "")}&mode=${mode}`;
   const helper = await visit(browser, portal);
   await step("carol cannot ask to see her screen without a role", async () => {
@@ -64,7 +66,7 @@ export async function getHelp(browser, portal, page) {
     await helper.getByRole("heading", { name: "Your workspace" }).waitFor();
     await ask(helper, link("view"));
     await helper.getByText("You need the role operator").waitFor();
-    await usherAsync("role", "grant", "operator", "user:carol");
+    await change("role grant operator user:carol", "role revoke operator user:carol --yes");
   });
   await step("as an operator she asks, and alice declines", async () => {
     await helper.getByRole("button", { name: "Ask again" }).click();

@@ -1,4 +1,4 @@
-// Files, sound and keys on a real desktop: part of PortalIT.
+// Files, sound and keys on a real desktop: part of PortalStories.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -138,6 +138,7 @@ export async function workOnATablet(page, user) {
 }
 
 export function workInFirefox(portal) {
+  writeFileSync(inHome("paste"), PASTE);
   return step("in Firefox she signs in, types, pastes with Ctrl+V, and uploads", () => withFirefox(async (browser) => {
     const page = await visit(browser, portal);
     await page.locator("#name").fill("Grüße aus Firefox");
@@ -169,21 +170,17 @@ async function chooseInMenu(page, tile, action) {
   await page.getByRole("button", { name: action }).click();
 }
 
-// Alice has a desktop.
-export async function helpHerself(browser, portal) {
-  const page = await visit(browser, portal);
-  await signIn(page, "alice", site.passwords.alice);
+// Alice has a desktop in "page".
+export async function helpHerself(page, portal) {
+  const before = await run(page, "alice", "echo $$");
+  await run(page, "alice", "pkill -STOP openbox; echo");
+  await page.goto(portal);
   await step("a favourite comes first", async () => {
     await chooseInMenu(page, "Office desktop", "Add to favourites");
     await page.reload();
     await page.locator("#tiles section").first().filter({ hasText: /^FavouritesOffice desktop/ }).waitFor();
   });
   await step("she restarts a desktop that hangs, and logs off from its tile", async () => {
-    await page.getByRole("link", { name: "Office desktop" }).click();
-    await awaitTerminal(page);
-    const before = await run(page, "alice", "echo $$");
-    await run(page, "alice", "pkill -STOP openbox; echo");
-    await page.goto(portal);
     await chooseInMenu(page, "Office desktop", "Restart");
     await page.waitForURL(/desktop\.html/);
     await awaitTerminal(page);
@@ -194,6 +191,4 @@ export async function helpHerself(browser, portal) {
     await chooseInMenu(page, "Office desktop", "Log off");
     await page.getByText("Running").waitFor({ state: "hidden" });
   });
-  assert.deepEqual(page.faults, []);
-  await page.close();
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A session host of the lab: xrdp, its users, and the programs that are started on it. */
@@ -63,6 +64,11 @@ public final class DesktopHost implements AutoCloseable {
     /** Returns the log file of a program. */
     public Path log(String program) {
         return files.log(program);
+    }
+
+    /** Returns the folder with the users' home folders. */
+    Path homes() {
+        return files.directory().resolve("home");
     }
 
     LabMachine machine() {
@@ -128,10 +134,31 @@ public final class DesktopHost implements AutoCloseable {
         machine.run("pkill", "--exact", "--euid", user.name(), "openbox");
     }
 
+    /** Waits until the desktops of these users are gone, and removes the processes and files that they have left. */
+    void clearUsers(List<LabUser> users) {
+        // xrdp-sesman has a child for each session until it has cleaned up after it.
+        Waiting.until(
+                name + " has no sessions",
+                Duration.ofSeconds(90),
+                () -> machine.run("pgrep", "^xrdp-ses").lines().count() == 1);
+        String names = users.stream().map(LabUser::name).collect(Collectors.joining(","));
+        machine.run("sh", "-c", """
+                pkill -KILL --euid "$1"
+                findmnt --list --noheadings --output TARGET | grep -F "$2/" | xargs --no-run-if-empty umount --lazy
+                find "$2" -ignore_readdir_race -mindepth 2 -delete
+                """, "sh", names, homes().toString());
+    }
+
     /** Whether one of its programs has written a text into its log. */
     boolean hasLogged(String program, String text) {
+        return timesLogged(program, text) > 0;
+    }
+
+    /** Returns how many lines of a program's log contain a text. */
+    long timesLogged(String program, String text) {
         try {
-            return Files.exists(log(program)) && Files.readString(log(program)).contains(text);
+            String logged = Files.exists(log(program)) ? Files.readString(log(program)) : "";
+            return logged.lines().filter(line -> line.contains(text)).count();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + log(program), e);
         }

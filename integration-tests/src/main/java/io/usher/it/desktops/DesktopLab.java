@@ -203,6 +203,12 @@ public final class DesktopLab implements AutoCloseable {
         return opened;
     }
 
+    /** Closes the windows of all RDP clients. */
+    void closeClients() {
+        Closing.all(clients);
+        clients.clear();
+    }
+
     /** Takes a picture of the client machine's screen. */
     public void screenshot(Path file) {
         Path taken = directory.resolve("client").resolve("screen.png");

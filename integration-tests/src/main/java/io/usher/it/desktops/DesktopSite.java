@@ -6,7 +6,6 @@ import io.usher.it.cluster.Waiting;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
-import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.ListActionsResponse;
@@ -69,6 +68,11 @@ final class DesktopSite {
 
     /** Starts the agent of a host, on that host. */
     OsProcess startAgent(DesktopHost host) {
+        return startAgent(host, POOL);
+    }
+
+    /** The same for a host of another pool. */
+    OsProcess startAgent(DesktopHost host, String pool) {
         brokers.forEach(broker -> host.reachLoopback(broker.port()));
         String list = brokers.stream()
                 .map(broker -> "  - 127.0.0.1:" + broker.port() + "\n")
@@ -86,7 +90,7 @@ final class DesktopSite {
                     source: xrdp
                     brokers:
                     %s""".formatted(
-                            host.name(), POOL, host.endpoint(), host.endpoint(), DesktopHost.SESSION_PORT, list));
+                            host.name(), pool, host.endpoint(), host.endpoint(), DesktopHost.SESSION_PORT, list));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
@@ -133,17 +137,6 @@ final class DesktopSite {
                                 && found.getState() == Host.State.STATE_UP));
     }
 
-    /** Waits until a host has this number of seats. */
-    void awaitSeats(DesktopHost host, int seats) {
-        Waiting.until(
-                host.name() + " has " + seats + " seats",
-                LIMIT,
-                () -> usher.ask(GetHostResponse.newBuilder(), "host", "get", host.name())
-                                .getHost()
-                                .getEffectiveMaxSessions()
-                        == seats);
-    }
-
     /** Opens a host for new users, or closes it. */
     void open(DesktopHost host, boolean isOpen) {
         usher.run("host", isOpen ? "enable" : "drain", host.name());
@@ -157,16 +150,6 @@ final class DesktopSite {
     Session session(String name) {
         return usher.ask(GetSessionResponse.newBuilder(), "session", "get", id(name))
                 .getSession();
-    }
-
-    /** The sessions of a user that have not ended. */
-    List<Session> sessionsOf(LabUser user) {
-        return usher
-                .ask(ListSessionsResponse.newBuilder(), "session", "list", "--user=" + user.name())
-                .getSessionsList()
-                .stream()
-                .filter(session -> session.getState() != Session.State.STATE_ENDED)
-                .toList();
     }
 
     /** Waits until a user has a session in this state, and returns it. */
@@ -188,6 +171,16 @@ final class DesktopSite {
 
     void end(String session) {
         usher.run("session", "end", id(session), "--yes");
+    }
+
+    /** Ends every session, and waits until the brokers know that. */
+    void endAllSessions() {
+        openSessions().forEach(session -> end(session.getName()));
+        Waiting.until("all sessions have ended", LIMIT, () -> openSessions().isEmpty());
+    }
+
+    private List<Session> openSessions() {
+        return usher.ask(ListSessionsResponse.newBuilder(), "session", "list").getSessionsList();
     }
 
     /** Runs an action on a session, and returns when the brokers have recorded it. */

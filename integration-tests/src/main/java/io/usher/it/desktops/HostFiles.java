@@ -128,6 +128,17 @@ final class HostFiles {
         }
     }
 
+    /** Writes the script that starts a desktop with this background. */
+    void setBackground(String colour) throws IOException {
+        Files.writeString(etc("xrdp").resolve("startwm.sh"), """
+                #!/bin/sh
+                # A desktop that says where it is, whose it is, and since when. The window manager comes first: what
+                # begins before it may stay without a place on the screen.
+                xsetroot -solid '%s'
+                exec openbox --startup "sh /etc/xrdp/card.sh"
+                """.formatted(colour));
+    }
+
     private void configure(int sessionPort, String colour) throws IOException {
         Path xrdp = etc("xrdp").resolve("xrdp.ini");
         List<String> lines;
@@ -137,13 +148,7 @@ final class HostFiles {
                     .toList();
         }
         Files.write(xrdp, lines);
-        Files.writeString(etc("xrdp").resolve("startwm.sh"), """
-                #!/bin/sh
-                # A desktop that says where it is, whose it is, and since when. The window manager comes first: what
-                # begins before it may stay without a place on the screen.
-                xsetroot -solid '%s'
-                exec openbox --startup "sh /etc/xrdp/card.sh"
-                """.formatted(colour));
+        setBackground(colour);
         Files.writeString(etc("xrdp").resolve("card.sh"), """
                 exec xterm -fa Monospace -fs 16 -geometry 48x9+60+60 -e sh -c '
                   echo "host:  $(hostname)"; echo "user:  $(id -un)"; echo "since: $(date +%T)"; exec sh'

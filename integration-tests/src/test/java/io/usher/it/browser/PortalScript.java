@@ -26,7 +26,10 @@ public final class PortalScript {
                 Files.createDirectories(Path.of("target", "pictures").toAbsolutePath())
                         .toString());
         Path file = folder.resolve("site.json");
-        new JsonMapper().writeValue(file.toFile(), site);
-        return BrowserScript.run(folder, script, file.toString());
+        try (CommandServer commands = new CommandServer(cluster.endpoints())) {
+            site.put("commands", commands.url());
+            new JsonMapper().writeValue(file.toFile(), site);
+            return BrowserScript.run(folder, script, file.toString());
+        }
     }
 }

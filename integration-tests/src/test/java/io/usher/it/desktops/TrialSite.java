@@ -13,11 +13,13 @@ import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.proto.v1.Action;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.ListActionsResponse;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.Session;
@@ -37,8 +39,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A site with real hosts that several tests use in turn. Changes go through the command line; waiting goes through the
- * API, since a process for each poll would take the processors from the desktops.
+ * Changes and examines the site of a {@link HostLab}. Changes go through the command line, and polling through the API,
+ * which is cheaper.
  */
 final class TrialSite implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
@@ -77,19 +79,25 @@ final class TrialSite implements AutoCloseable {
         afterTest(() -> run(reversal));
     }
 
+    /** Publishes a resource in the pool for this test. */
+    void publish(String id, String options) {
+        change("resource create " + id + " --pool=office " + options, "resource delete " + id + " --yes");
+    }
+
     void afterTest(Runnable action) {
         undo.push(action);
     }
 
     /** Leaves the site as the test found it. */
     void reset() {
+        openSessions().stream()
+                .map(Session::getUser)
+                .distinct()
+                .forEach(user -> run("session reset --yes --user=" + user));
+        Waiting.until("all sessions have ended", LIMIT, () -> openSessions().isEmpty());
         while (!undo.isEmpty()) {
             undo.pop().run();
         }
-        if (!openSessions().isEmpty()) {
-            run("session reset --pool=office --yes");
-        }
-        Waiting.until("all sessions have ended", LIMIT, () -> openSessions().isEmpty());
     }
 
     /**
@@ -97,8 +105,7 @@ final class TrialSite implements AutoCloseable {
      *
      * @param configured the brokers that its agent is told of
      */
-    DesktopHost addHost(String name, List<Endpoint> configured) {
-        DesktopHost host = lab.addHost(name);
+    DesktopHost join(DesktopHost host, List<Endpoint> configured) {
         for (Endpoint broker : endpoints) {
             String listen = "TCP4-LISTEN:" + broker.port() + ",bind=127.0.0.1,fork,reuseaddr";
             host.start("bridge", List.of("socat", listen, "UNIX-CONNECT:" + socket(host, broker)));
@@ -267,6 +274,11 @@ final class TrialSite implements AutoCloseable {
                 .stream()
                 .filter(session -> session.getState() != Session.State.STATE_ENDED)
                 .toList();
+    }
+
+    /** Includes the actions of earlier tests. */
+    List<Action> actions() {
+        return usher.ask(ListActionsResponse.newBuilder(), "action", "list").getActionsList();
     }
 
     private List<Host> hosts() {

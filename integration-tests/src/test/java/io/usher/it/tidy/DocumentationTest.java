@@ -23,7 +23,7 @@ class DocumentationTest {
     private static final Path INDEX = MANUAL.resolve("README.md");
     private static final Path GUARANTEES = MANUAL.resolve("guarantees.md");
 
-    private static final Pattern TEST_CLASS = Pattern.compile("\\b[A-Z][A-Za-z0-9]*[a-z0-9](Test|IT)\\b");
+    private static final Pattern TEST_CLASS = Pattern.compile("\\b[A-Z][A-Za-z0-9]*[a-z0-9](Test|IT|Stories)\\b");
     private static final Pattern TRANSCRIPT = Pattern.compile("(?<=`)[a-z0-9-]+\\.txt(?=`)");
 
     /** The fixtures of a release are never edited, so their links cannot follow a move. */

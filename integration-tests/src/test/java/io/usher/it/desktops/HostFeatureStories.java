@@ -1,83 +1,52 @@
 package io.usher.it.desktops;
 
+import static io.usher.it.desktops.HostLab.ALICE;
+import static io.usher.it.desktops.HostLab.BOB;
 import static io.usher.it.desktops.TrialSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.desktops.TrialSite.Desktop;
+import io.usher.it.fixture.Stories;
+import io.usher.proto.v1.Action;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Session;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tries each feature that involves a host once on real xrdp with xfreerdp. Their rules are tested elsewhere, against
  * simulated hosts. Unless a test says otherwise, new sessions go to h1.
  */
+@Stories
 @Tag("desktops")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-class HostFeaturesIT {
-    private static final LabUser ALICE = LabUser.of("alice", 1);
-    private static final LabUser BOB = LabUser.of("bob", 2);
-    private static final List<AutoCloseable> STARTED = new ArrayList<>();
+class HostFeatureStories {
+    private final TestCluster cluster;
+    private final DesktopLab lab;
+    private final TrialSite site;
+    private final DesktopHost h1;
+    private final DesktopHost h2;
 
-    @TempDir
-    private static Path folder;
-
-    private static TestCluster cluster;
-    private static DesktopLab lab;
-    private static TrialSite site;
-    /** Its agent is told of the first broker only. */
-    private static DesktopHost h1;
-
-    private static DesktopHost h2;
-
-    @BeforeAll
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    static void startTwoHosts() {
-        cluster = DesktopStory.clusterWithLongTimeouts().startIn(folder);
-        STARTED.add(cluster);
-        lab = DesktopLab.start(Path.of(".."), List.of(ALICE, BOB));
-        STARTED.add(0, lab);
-        cluster.awaitPrimary();
-        site = new TrialSite(cluster, lab);
-        STARTED.add(0, site);
-        site.run("pool create office --counters=sessions");
-        site.run("resource create desktop --pool=office --prefer-label=zone=east");
-        site.run("resource create west --pool=office --prefer-label=zone=west");
-        h1 = site.addHost("h1", cluster.endpoints().subList(0, 1));
-        h2 = site.addHost("h2", cluster.endpoints());
-        site.run("host update h1 --label=zone=east");
-        site.run("host update h2 --label=zone=west");
-    }
-
-    @AfterEach
-    void reset() {
-        lab.keepLogs(Path.of("target", "host-features-logs"));
-        site.reset();
-    }
-
-    @AfterAll
-    static void stop() {
-        Closing.all(STARTED);
+    HostFeatureStories(HostLab hosts) {
+        cluster = hosts.cluster();
+        lab = hosts.machines();
+        site = hosts.site();
+        h1 = hosts.h1();
+        h2 = hosts.h2();
     }
 
     @Test
@@ -88,9 +57,10 @@ class HostFeaturesIT {
                 host -> host.getLoad().getProcessors() > 0
                         && host.getLoad().getMemoryUsedBytes() > 0
                         && host.getLoad().getCpuPermille() > 0);
-        site.run("resource create anywhere --pool=office");
+        site.publish("anywhere", "--kind=desktop");
         site.change("pool update office --custom-counters=licences", "pool update office --custom-counters=none");
         site.reportLicences(h1, 900);
+        site.afterTest(() -> site.reportLicences(h1, 0));
         site.awaitHost(
                 h1,
                 "reports its licences",
@@ -118,7 +88,7 @@ class HostFeaturesIT {
     }
 
     /** Returns when the host has closed the connection. */
-    private static void logOnAsAliceWithTheTicketOf(String user) {
+    private void logOnAsAliceWithTheTicketOf(String user) {
         Assignment other = site.assign("--user=" + user + " desktop");
         assertThat(other.getEndpoint()).isEqualTo(h1.endpoint());
         lab.connect(ALICE, other.getEndpoint(), other.getTicket(), 0).awaitEnd(LIMIT);
@@ -131,8 +101,7 @@ class HostFeaturesIT {
                 "route",
                 List.of("socat", "TCP4-LISTEN:" + port + ",fork,bind=" + h2.address(), "TCP4:" + h2.endpoint()));
         Waiting.until("the route listens", LIMIT, () -> h2.isListening(port));
-        site.run("resource create routed --pool=office --require-label=zone=west --route=direct=" + h2.address() + ":"
-                + port);
+        site.publish("routed", "--require-label=zone=west --route=direct=" + h2.address() + ":" + port);
         Path file = h2.log("alice.rdp");
 
         String session = site.assign("--user=alice routed --rdp=" + file).getSession();
@@ -149,7 +118,7 @@ class HostFeaturesIT {
                 .isFalse();
     }
 
-    private static boolean isDrawn(Path picture) {
+    private boolean isDrawn(Path picture) {
         lab.screenshot(picture);
         return DesktopLab.coloursIn(picture, 0) > 2;
     }
@@ -190,7 +159,7 @@ class HostFeaturesIT {
 
     @Test
     void logsOffAbandonedSessions() {
-        site.run("resource create terminal --pool=office --command-line=xterm --require-label=zone=west");
+        site.publish("terminal", "--command-line=xterm --require-label=zone=west");
         site.change("pool update office --linger-timeout=2s", "pool update office --linger-timeout=inherit");
         Desktop desktop = site.open(ALICE, h1, "desktop");
         Desktop application = site.open(BOB, h2, "terminal");
@@ -236,7 +205,7 @@ class HostFeaturesIT {
     @Test
     void givesTheSeatOfAUserWhoLogsOffToTheNextInTheQueue() throws Exception {
         site.change("host update h1 --max-sessions=1", "host update h1 --max-sessions=inherit");
-        site.run("resource create scarce --pool=office --require-label=zone=east");
+        site.publish("scarce", "--require-label=zone=east");
         Desktop first = site.open(ALICE, h1, "scarce");
         CompletableFuture<Assignment> waiting =
                 CompletableFuture.supplyAsync(() -> site.assign("--user=bob scarce --wait=80s"));
@@ -249,7 +218,8 @@ class HostFeaturesIT {
     }
 
     @Test
-    void scheduleLogsOffRebootsAndOpensAgain() {
+    void scheduleLogsOffRebootsAndOpensAgain() throws IOException {
+        List<String> earlier = site.actions().stream().map(Action::getName).toList();
         Desktop desktop = site.open(ALICE, h1, "desktop");
 
         site.change(
@@ -260,12 +230,17 @@ class HostFeaturesIT {
         site.awaitEnd(ALICE, h1, desktop);
         for (DesktopHost host : List.of(h1, h2)) {
             Waiting.until("the reboot command has run", LIMIT, () -> Files.exists(TrialSite.rebootMark(host)));
+            Files.delete(TrialSite.rebootMark(host));
             site.awaitHost(host, "is closed", found -> !isOpen(found));
-            site.awaitHost(host.equals(h1) ? h2 : h1, "is open meanwhile", HostFeaturesIT::isOpen);
+            site.awaitHost(host.equals(h1) ? h2 : h1, "is open meanwhile", HostFeatureStories::isOpen);
             site.restartAgent(host, "");
-            site.awaitHost(host, "is open again", HostFeaturesIT::isOpen);
+            site.awaitHost(host, "is open again", HostFeatureStories::isOpen);
         }
-        assertThat(site.run("action list")).contains("KIND_REBOOT").doesNotContain("STATE_PENDING", "STATE_FAILED");
+        assertThat(site.actions())
+                .filteredOn(action -> !earlier.contains(action.getName()))
+                .anyMatch(action -> action.getKind() == Action.Kind.KIND_REBOOT)
+                .extracting(Action::getState)
+                .doesNotContain(Action.State.STATE_PENDING, Action.State.STATE_FAILED);
     }
 
     @Test
@@ -319,13 +294,12 @@ class HostFeaturesIT {
         site.awaitEnd(ALICE, h2, desktop);
     }
 
-    private static void cutOffSecondHost() {
-        site.afterTest(HostFeaturesIT::connectSecondHost);
+    private void cutOffSecondHost() {
         site.cutOff(h2);
         site.awaitHost(h2, "is lost", host -> host.getState() == Host.State.STATE_LOST);
     }
 
-    private static void connectSecondHost() {
+    private void connectSecondHost() {
         site.connect(h2);
         site.awaitHost(h2, "is back", host -> host.getState() == Host.State.STATE_UP);
     }
@@ -334,7 +308,7 @@ class HostFeaturesIT {
         return host.getLogonControl() == LogonControl.LOGON_CONTROL_ENABLED;
     }
 
-    private static void assertRefused(String arguments, String reason) {
+    private void assertRefused(String arguments, String reason) {
         assertThatThrownBy(() -> site.assign(arguments)).hasMessageContaining(reason);
     }
 }

@@ -1,21 +1,21 @@
-// Real desktops in a tab: PortalIT.
+// Real desktops in a tab: PortalStories.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { withBrowser } from "./browser.mjs";
+import { usher } from "./commands.mjs";
 import { movingAddress } from "./moving-address.mjs";
 import { changePassword } from "./new-password-steps.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
 import { getHelp } from "./portal-help-steps.mjs";
-import { picture, signIn, site, step, until, usherAsync, visit } from "./portal-steps.mjs";
+import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
+import { picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 import {
   expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
 } from "./portal-workplace-steps.mjs";
 
 const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
-const sessionsOf = async (user) => (await usherAsync("session", "list", `--user=${user}`)).sessions;
-const address = await movingAddress(site.gateways.map(({ port }) => port));
-const portal = `https://127.0.0.1:${address.port}/`;
+const sessionsOf = async (user) => (await usher("session", "list", `--user=${user}`)).sessions;
+const { portal } = site;
 
 async function open(page, tile = "Office desktop") {
   await page.getByRole("link", { name: tile }).click();
@@ -28,8 +28,16 @@ async function assertSameDesktop(page, shell) {
   assert.equal(await run(page, "alice", "echo $(hostname) $$"), shell);
 }
 
-async function work(page) {
-  let shell;
+// Returns alice's page with a new desktop, and what identifies the shell of its terminal.
+async function openDesktop(browser, address = portal, options = {}) {
+  const page = await visit(browser, address, { ...CLIPBOARD, ...options });
+  await signIn(page, "alice", site.passwords.alice);
+  await open(page);
+  return { page, shell: await run(page, "alice", "echo $(hostname) $$") };
+}
+
+async function firstLogon(browser) {
+  const page = await visit(browser, portal);
   await step("alice is new: she signs in with her account on the host, and has to change its password", async () => {
     await signIn(page, "alice", site.initialPassword);
     await changePassword(page, site.passwords.alice, "You must choose a longer password");
@@ -42,8 +50,12 @@ async function work(page) {
     await until("the desktop has the focus", () =>
       page.evaluate(() => document.activeElement.matches("iron-remote-desktop")));
     assert.equal(await run(page, "alice", "id -un"), "alice");
-    shell = await run(page, "alice", "echo $(hostname) $$");
   });
+  await useSpecialKeys(page);
+}
+
+async function clipboardAndFiles(browser) {
+  const { page } = await openDesktop(browser);
   await step("the clipboard goes both ways", async () => {
     await page.evaluate(() => navigator.clipboard.writeText("Grüße aus dem Browser"));
     await until("the desktop has the text", async () =>
@@ -53,16 +65,17 @@ async function work(page) {
       await page.evaluate(() => navigator.clipboard.readText()) === "desktop");
   });
   await transferFiles(page);
-  await useSpecialKeys(page);
+}
+
+async function resize(browser) {
+  const { page, shell } = await openDesktop(browser);
   await step("the desktop takes the size of the window", async () => {
     assert.equal(await desktopSize(page), "1280x760");
-    await picture(page, "portal-desktop-1280");
     // The smallest window gets a larger desktop, scaled down.
     for (const [width, height, size] of [[360, 760, "640x1280"], [768, 720, "768x680"], [1000, 700, "1000x660"]]) {
       await page.setViewportSize({ width, height });
       await until(`it has the size ${size}`, async () => await desktopSize(page) === size);
       await awaitTerminal(page);
-      await picture(page, `portal-desktop-${width}`);
     }
     await assertSameDesktop(page, shell);
   });
@@ -75,13 +88,13 @@ async function work(page) {
     await until("it has its size again", async () => await desktopSize(page) === "1000x660");
     await assertSameDesktop(page, shell);
   });
-  return shell;
 }
 
 // The page is not told of a block, so it keeps trying: only the gateway stops it.
-async function blockTransfers(page) {
+async function blockTransfers(browser) {
+  const { page } = await openDesktop(browser);
   const block = async (option) => {
-    await usherAsync("resource", "update", "desktop", option);
+    await change(`resource update desktop ${option}`, "resource update desktop --no-block-transfers");
     await page.goto(portal);
     await open(page);
   };
@@ -101,16 +114,28 @@ async function blockTransfers(page) {
     await type(page, "printf public | xclip -sel c\n");
     await until("the browser has the text", async () => await readLocal() === "public");
     await writeLocal("private");
-    assert.equal(await run(page, "alice", "echo $(for i in 1 2 3 4; do sleep .5; xclip -o -sel c; done)"), "public".repeat(4));
+    const seen = await run(page, "alice", "echo $(for i in 1 2 3 4; do sleep .5; xclip -o -sel c; done)");
+    assert.equal(seen, "public".repeat(4));
     await expectNoUploads(page, "doesn’t allow uploads");
   });
-  await step("she hears a tone, although transfers are blocked", async () => {
-    await hearATone(page);
-    await usherAsync("resource", "update", "desktop", "--no-block-transfers");
-  });
+  await step("she hears a tone, although transfers are blocked", () => hearATone(page));
 }
 
-async function comeBack(page, shell) {
+async function screenSharing(browser) {
+  const { page } = await openDesktop(browser, portal, { viewport: { width: 1000, height: 700 } });
+  await getHelp(browser, portal, page);
+}
+
+async function failover(browser) {
+  const address = await movingAddress([site.doomed.port, Number(new URL(portal).port)]);
+  try {
+    await comeBack(address, await openDesktop(browser, `https://127.0.0.1:${address.port}/`));
+  } finally {
+    address.close();
+  }
+}
+
+async function comeBack(address, { page, shell }) {
   await step("the network fails without a word; the page says so, and comes back", async () => {
     address.cut();
     await page.getByText("Connection lost").waitFor();
@@ -119,15 +144,20 @@ async function comeBack(page, shell) {
     await assertSameDesktop(page, shell);
   });
   await step("gateway and primary are killed; the other gateway has her sign-in and her desktop", async () => {
-    const { primary } = (await usherAsync("cluster", "status")).brokers[0];
-    [site.gateways[0].pid, site.brokerPids[primary.replace("brokers/", "")]].forEach((pid) => process.kill(pid, "SIGKILL"));
+    await killPrimary();
+    process.kill(site.doomed.pid, "SIGKILL");
     await page.getByText("Connection lost").waitFor();
     await assertSameDesktop(page, shell);
     assert.equal((await sessionsOf("alice")).length, 1);
   });
+  await step("she logs off", async () => {
+    await type(page, "openbox --exit\n");
+    await page.getByText("You have been logged off from the desktop.").waitFor();
+  });
 }
 
-async function end(first, shell) {
+async function disconnects(browser) {
+  const { page: first, shell } = await openDesktop(browser);
   const page = await first.context().newPage();
   page.setDefaultTimeout(90_000);
   await step("another tab continues, and the first one says so", async () => {
@@ -136,10 +166,11 @@ async function end(first, shell) {
     await open(page);
     await assertSameDesktop(page, shell);
     await first.getByText("in another tab or on another device").waitFor();
+    assert.deepEqual(first.faults, []);
     await first.close();
   });
   await step("an administrator disconnects her; the page waits for her word", async () => {
-    await usherAsync("session", "disconnect", (await sessionsOf("alice"))[0].name.replace("sessions/", ""));
+    await usher("session", "disconnect", (await sessionsOf("alice"))[0].name.replace("sessions/", ""));
     await page.getByText("You were disconnected").waitFor();
     await page.getByRole("button", { name: "Reconnect" }).click();
     await assertSameDesktop(page, shell);
@@ -155,7 +186,12 @@ async function end(first, shell) {
   });
 }
 
-async function otherWays(browser) {
+async function tileMenu(browser) {
+  const { page } = await openDesktop(browser);
+  await helpHerself(page, portal);
+}
+
+async function identityProvider(browser) {
   await step("bob signs in at the provider, is logged on with a one-time password, and has German keys", async () => {
     const page = await visit(browser, portal);
     await page.evaluate(() => localStorage.setItem("keyboard", "de"));
@@ -172,43 +208,29 @@ async function otherWays(browser) {
     await tiles.getByRole("button", { name: "Sign out" }).click();
     await page.getByText("You are signed out.").waitFor();
   });
-  await step("carol signs in through nginx with the directory, and opens an application of her nested group", async () => {
-    // This host has no session helper, so the application is the alternate shell of a session of its own.
-    await usherAsync("host", "drain", "h1");
-    await usherAsync("host", "enable", "h2");
-    await usherAsync("pool", "update", "desktops", "--one-session-per-user=false");
-    await usherAsync("resource", "create", "shell", "--kind=application", "--pool=desktops", "--display-name=Terminal",
-      "--command-line=/bin/sh /etc/xrdp/card.sh", "--rule=staff: allow; group=staff", "--default-rule=deny");
-    const page = await visit(browser, site.proxy, { hasTouch: true, deviceScaleFactor: 2 });
-    await signIn(page, "carol", site.passwords.carol);
-    await open(page, "Terminal");
-    assert.equal(await run(page, "carol", "echo $(id -un) $(hostname) $(pgrep -cu carol openbox)"), "carol h2 0");
-    await workOnATablet(page, "carol");
-  });
 }
 
-try {
-  await withBrowser(async (browser) => {
-    const page = await visit(browser, portal, CLIPBOARD);
-    try {
-      const shell = await work(page);
-      await blockTransfers(page);
-      await getHelp(browser, portal, page);
-      await comeBack(page, shell);
-      await end(page, shell);
-      await workInFirefox(portal);
-      await helpHerself(browser, portal);
-      await otherWays(browser);
-      assert.deepEqual(page.faults, []);
-    } catch (error) {
-      console.log(page.faults);
-      const pages = browser.contexts().flatMap((context) => context.pages());
-      console.log(await Promise.all(pages.map((each) => each.locator("body").innerText())));
-      console.log(JSON.stringify(await usherAsync("session", "list")));
-      await Promise.all(pages.map((each, number) => picture(each, `failure-${number}`)));
-      throw error;
-    }
+// The host has no session helper, so the application is the alternate shell of a session of its own.
+async function tablet(browser) {
+  const page = await visit(browser, site.proxy, { hasTouch: true, deviceScaleFactor: 2 });
+  await step("carol signs in through nginx with the directory, and opens an application of her group", async () => {
+    await signIn(page, "carol", site.passwords.carol);
+    await open(page, "Shell");
+    assert.equal(await run(page, "carol", "echo $(id -un) $(hostname) $(pgrep -cu carol openbox)"), "carol h3 0");
   });
-} finally {
-  address.close();
+  await workOnATablet(page, "carol");
 }
+
+await play({
+  firstLogon: inChromium(firstLogon),
+  clipboardAndFiles: inChromium(clipboardAndFiles),
+  resize: inChromium(resize),
+  blockTransfers: inChromium(blockTransfers),
+  screenSharing: inChromium(screenSharing),
+  failover: inChromium(failover),
+  disconnects: inChromium(disconnects),
+  tileMenu: inChromium(tileMenu),
+  identityProvider: inChromium(identityProvider),
+  tablet: inChromium(tablet),
+  firefox: () => workInFirefox(portal)
+});

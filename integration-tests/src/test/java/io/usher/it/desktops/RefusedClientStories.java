@@ -2,8 +2,7 @@ package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.it.cluster.OsProcess;
-import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
 import io.usher.node.rdp.ListenerSettings;
@@ -14,51 +13,31 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a stock client does after each kind of refusal: it may try again, and always with TLS. A try without it would
  * show as a refusal for {@code no_tls}.
  */
+@Stories
 @Tag("desktops")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class RefusedClientIT {
+class RefusedClientStories {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final ListenerSettings.Limits BRIEF =
             new ListenerSettings.Limits(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1), 8, 8, 8);
 
-    @TempDir
-    private Path directory;
+    private final DesktopLab lab;
 
-    private Optional<OsProcess> screen = Optional.empty();
-    private String display = "";
-
-    @BeforeEach
-    void startScreen() {
-        Path number = directory.resolve("display");
-        screen = Optional.of(OsProcess.start("Xvfb", List.of("Xvfb", "-displayfd", "1", "-nolisten", "tcp"), number));
-        display = ":"
-                + Waiting.forValue(
-                        "the client has a screen",
-                        LIMIT,
-                        () -> firstLine(number).filter(line -> !line.isEmpty()));
-    }
-
-    @AfterEach
-    void stopScreen() {
-        screen.ifPresent(OsProcess::kill);
+    RefusedClientStories(HostLab hosts) {
+        lab = hosts.machines();
     }
 
     @Test
@@ -103,16 +82,9 @@ class RefusedClientIT {
     private void assertStaysWithTls(String reason, Router guide) throws IOException {
         InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (RdpListener door = RdpListener.open(listen, AcceptedClients.DEFAULT, BRIEF, 8, guide)) {
-            List<String> command = List.of(
-                    "env",
-                    "DISPLAY=" + display,
-                    "HOME=" + directory,
-                    "xfreerdp",
-                    "/v:127.0.0.1:" + door.address().getPort(),
-                    "/u:alice",
-                    "/p:secret",
-                    "/cert:ignore");
-            OsProcess.start("xfreerdp", command, directory.resolve("client.out"))
+            lab.openOnLoopback(
+                            HostLab.ALICE,
+                            List.of("/v:127.0.0.1:" + door.address().getPort(), "/u:alice"))
                     .awaitEnd(LIMIT);
 
             assertThat(door.counters().refusedTotal()).containsOnlyKeys(reason);
@@ -136,19 +108,6 @@ class RefusedClientIT {
             }
         } catch (IOException e) {
             assertThat(host.isClosed()).isTrue();
-        }
-    }
-
-    private static Optional<String> firstLine(Path file) {
-        try {
-            return Files.exists(file)
-                    ? Files.readString(file)
-                            .lines()
-                            .filter(line -> line.matches("\\d+"))
-                            .findFirst()
-                    : Optional.empty();
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException("cannot read " + file, e);
         }
     }
 }

@@ -1,14 +1,17 @@
 package io.usher.it.desktops;
 
+import static io.usher.it.desktops.HostLab.ALICE;
+import static io.usher.it.desktops.HostLab.BOB;
+import static io.usher.it.desktops.HostLab.CAROL;
+import static io.usher.it.desktops.TrialSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.usher.it.cluster.Installation;
-import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CheckPasswordRequest;
@@ -22,84 +25,64 @@ import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInServiceGrpc;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a portal asks of a host, with real PAM, xrdp and xfreerdp. */
+@Stories
 @Tag("desktops")
-class HostLogonIT {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final LabUser ALICE = LabUser.of("alice", 1);
-    private static final LabUser EXPIRED = LabUser.of("expired", 2);
-    private static final LabUser BLANK = LabUser.of("blank", 3);
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class HostLogonStories {
+    private static final String EXPIRE_BOB = "/^bob:/s/:::$/::1:/";
+    private static final String CLEAR_PASSWORD_OF_CAROL = "s/^carol:[^:]*/carol:/";
 
-    private TestCluster cluster;
-    private ManagedChannel channel;
-    private DesktopSite site;
-    private LogonServiceBlockingStub logons;
+    private final HostLab lab;
+    private final TrialSite site;
+    private final ManagedChannel channel;
+    private final LogonServiceBlockingStub logons;
 
-    @BeforeEach
-    void startBroker(@TempDir Path folder) {
-        cluster = TestCluster.aCluster().withBrokers(1).startIn(folder);
+    HostLogonStories(HostLab lab) {
+        this.lab = lab;
+        site = lab.site();
         channel = Grpc.newChannelBuilderForAddress(
-                        "127.0.0.1", cluster.endpoints().get(0).port(), InsecureChannelCredentials.create())
+                        "127.0.0.1",
+                        lab.cluster().awaitPrimary().endpoint().port(),
+                        InsecureChannelCredentials.create())
                 .build();
         logons = LogonServiceGrpc.newBlockingStub(channel);
-        site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
     }
 
     @AfterEach
-    void stopBroker() {
+    void closeChannel() {
         channel.shutdownNow();
-        cluster.close();
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    void pamChecksPasswordsAndAOneTimePasswordOpensTheDesktopOnce() throws Exception {
-        try (DesktopLab lab = DesktopLab.start(Path.of(".."), List.of(ALICE, EXPIRED, BLANK))) {
-            DesktopHost host = lab.addHost("h1");
-            cluster.awaitPrimary();
-            site.publish();
-            try {
-                site.startAgent(host);
-                site.awaitHost(host);
-
-                checkPasswords(host);
-                logOnWithOneTimePasswords(lab, host);
-                refuseALockedAccount(host);
-            } finally {
-                lab.keepLogs(Path.of("target", "host-logon-logs"));
-            }
-        }
-    }
-
-    private void checkPasswords(DesktopHost host) {
+    void pamChecksPasswordsAndAccounts() {
         CheckPasswordResponse alice = check("Alice@corp.example", ALICE.password());
         assertThat(alice.getAccount()).isEqualTo("alice");
         assertThat(alice.getGroupsList()).containsExactly("alice");
         assertThat(check("alice", "wrong").getAccepted()).isFalse();
 
-        assertThat(check("expired", EXPIRED.password()).getAccepted()).isTrue();
-        editShadowFile(host, "/^expired:/s/:::$/::1:/; s/^blank:[^:]*/blank:/");
-        assertThat(check("expired", EXPIRED.password()).getAccepted()).isFalse();
-        assertThat(check("blank", "anything").getAccepted()).isFalse();
+        assertThat(check("bob", BOB.password()).getAccepted()).isTrue();
+        editShadowFiles(EXPIRE_BOB, CLEAR_PASSWORD_OF_CAROL);
+        assertThat(check("bob", BOB.password()).getAccepted()).isFalse();
+        assertThat(check("carol", "anything").getAccepted()).isFalse();
     }
 
-    private void logOnWithOneTimePasswords(DesktopLab lab, DesktopHost host) throws Exception {
-        Assignment first = site.assign(ALICE);
+    @Test
+    void oneTimePasswordOpensTheDesktopOnce() throws Exception {
+        DesktopHost host = lab.h1();
+        long earlier = refusals(host);
+        Assignment first = assign(ALICE);
         PrepareLogonResponse logon = prepare(first);
         String once = logon.getOneTimePassword();
         assertThat(logon.getAccount()).isEqualTo("alice");
@@ -107,24 +90,24 @@ class HostLogonIT {
                 .isEqualTo(sha256(host.machine().run("cat", "/etc/xrdp/cert.pem")));
         assertThat(check("alice", once).getAccepted()).isFalse();
 
-        DesktopClient window = connect(lab, first, once);
+        DesktopClient window = connect(first, once);
         String desktop = Waiting.forValue("alice has a desktop", LIMIT, () -> host.desktopOf(ALICE));
         Waiting.until("alice sees it", LIMIT, host::hasClient);
         window.close();
         Waiting.until("alice has left", LIMIT, () -> !host.hasClient());
 
-        assertThat(hasRefused(host)).isFalse();
-        window = connect(lab, site.assign(ALICE), once);
-        Waiting.until("PAM refuses the second use", LIMIT, () -> hasRefused(host));
+        assertThat(refusals(host)).isEqualTo(earlier);
+        window = connect(assign(ALICE), once);
+        Waiting.until("PAM refuses the second use", LIMIT, () -> refusals(host) > earlier);
         assertThat(host.hasClient()).isFalse();
         window.close();
 
-        Assignment again = site.assign(ALICE);
-        window = connect(lab, again, passwordForReconnect(again));
+        Assignment again = assign(ALICE);
+        window = connect(again, passwordForReconnect(again));
         Waiting.until("alice is back", LIMIT, host::hasClient);
         window.close();
         Waiting.until("alice has left again", LIMIT, () -> !host.hasClient());
-        connect(lab, site.assign(ALICE), ALICE.password());
+        connect(assign(ALICE), ALICE.password());
         Waiting.until("her own password passes the new rule", LIMIT, host::hasClient);
         assertThat(host.desktopOf(ALICE)).contains(desktop);
         assertThat(host.hasLogged("xrdp-sesman.log", "pam_setcred failed")).isFalse();
@@ -152,28 +135,42 @@ class HostLogonIT {
                         .filter(once -> !once.isEmpty()));
     }
 
-    private void refuseALockedAccount(DesktopHost host) {
-        Assignment expired = site.assign(EXPIRED);
-        Assignment locked = site.assign(ALICE);
-        editShadowFile(host, "s/^alice:/alice:!/");
+    @Test
+    void lockedOrExpiredAccountGetsNoOneTimePassword() {
+        Assignment expired = assign(BOB);
+        Assignment locked = assign(ALICE);
+        editShadowFiles(EXPIRE_BOB, CLEAR_PASSWORD_OF_CAROL, "s/^alice:/alice:!/");
 
         assertThatThrownBy(() -> prepare(locked)).hasMessageContaining("is locked or has expired");
         assertThatThrownBy(() -> prepare(expired)).hasMessageContaining("is locked or has expired");
-        assertThat(prepare(site.assign(BLANK)).getOneTimePassword()).isNotEmpty();
+        assertThat(prepare(assign(CAROL)).getOneTimePassword()).isNotEmpty();
     }
 
-    /** In place, since the file is a mount point. */
-    private static void editShadowFile(DesktopHost host, String script) {
-        host.machine().run("sh", "-c", "now=$(sed '" + script + "' /etc/shadow) && echo \"$now\" >/etc/shadow");
+    /** On both hosts, since either may be asked; and in place, since the file is a mount point. */
+    private void editShadowFiles(String... sedCommands) {
+        String edit =
+                "cp /etc/shadow /tmp/shadow && sed '" + String.join("; ", sedCommands) + "' /tmp/shadow >/etc/shadow";
+        for (DesktopHost host : List.of(lab.h1(), lab.h2())) {
+            host.machine().run("sh", "-c", edit);
+            site.afterTest(() -> host.machine().run("sh", "-c", "cat /tmp/shadow >/etc/shadow"));
+        }
     }
 
-    private static boolean hasRefused(DesktopHost host) {
-        return host.hasLogged("xrdp-sesman.log", "pam_authenticate failed");
+    private Assignment assign(LabUser user) {
+        return site.assign("--user=" + user.name() + " desktop");
     }
 
-    private static DesktopClient connect(DesktopLab lab, Assignment assignment, String password) {
-        return lab.connect(
-                new LabUser(ALICE.name(), ALICE.id(), password), assignment.getEndpoint(), assignment.getTicket(), 0);
+    private static long refusals(DesktopHost host) {
+        return host.timesLogged("xrdp-sesman.log", "pam_authenticate failed");
+    }
+
+    private DesktopClient connect(Assignment assignment, String password) {
+        return lab.machines()
+                .connect(
+                        new LabUser(ALICE.name(), ALICE.id(), password),
+                        assignment.getEndpoint(),
+                        assignment.getTicket(),
+                        0);
     }
 
     private CheckPasswordResponse check(String user, String password) {

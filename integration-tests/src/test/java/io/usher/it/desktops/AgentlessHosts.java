@@ -1,0 +1,81 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.TrialSite.LIMIT;
+
+import io.usher.it.client.Endpoint;
+import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.TestCluster;
+import io.usher.it.cluster.Waiting;
+import io.usher.proto.v1.Host;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Two real RDP servers without anything of Usher, which have the pool and the resource "agentless".
+ *
+ * @param gateway the machine of the gateway that is responsible for them
+ */
+record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway) {
+    static final int XRDP_COLOUR = 0x802080;
+    static final int SHADOW_COLOUR = 0xc02020;
+    static final int AGENT_CHECK_PORT = 3333;
+
+    static AgentlessHosts addTo(HostLab lab) {
+        TrialSite site = lab.site();
+        DesktopHost xrdp = lab.machines().addHost("xrdp", AgentlessHosts::listenOnTheNetwork);
+        DesktopHost shadow = withShadowServer(lab.machines().addHost("shadow"));
+        site.run("pool create agentless --counters=sessions");
+        site.run("resource create agentless --pool=agentless");
+        // No story cuts h1 off from the brokers.
+        startGateway(lab.h1(), lab.cluster());
+        site.run("host add " + xrdp.address() + ":" + DesktopHost.SESSION_PORT
+                + " --id=xrdp --pool=agentless --agentless");
+        site.run("host add " + shadow.endpoint() + " --id=shadow --pool=agentless --agentless");
+        for (DesktopHost host : List.of(xrdp, shadow)) {
+            site.awaitHost(host, "is up", found -> found.getState() == Host.State.STATE_UP);
+        }
+        return new AgentlessHosts(xrdp, shadow, lab.h1());
+    }
+
+    private static void listenOnTheNetwork(HostFiles files) {
+        files.removeSessionHelper();
+        Path file = files.directory().resolve("etc/xrdp/xrdp.ini");
+        try {
+            files.setBackground("#%06x".formatted(XRDP_COLOUR));
+            Files.writeString(file, Files.readString(file).replace("port=tcp://127.0.0.1:", "port="));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot change " + file, e);
+        }
+    }
+
+    private static DesktopHost withShadowServer(DesktopHost host) {
+        host.start("shadow", List.of("sh", "-c", """
+                export DISPLAY=:5 HOME=/tmp
+                Xvfb :5 -screen 0 800x600x24 -nolisten tcp -noreset &
+                until xsetroot -solid '#%06x'; do sleep 0.1; done
+                exec "$(command -v freerdp-shadow-cli || command -v freerdp-shadow-cli3)" /port:%d -auth
+                """.formatted(SHADOW_COLOUR, DesktopHost.DOOR_PORT)));
+        Waiting.until("the shadow server listens", LIMIT, () -> host.isListening(DesktopHost.DOOR_PORT));
+        return host;
+    }
+
+    private static void startGateway(DesktopHost machine, TestCluster cluster) {
+        machine.start(
+                "gateway",
+                List.of(
+                        Installation.ofThisBuild().home().resolve("bin/usher").toString(),
+                        "gateway",
+                        "--ports=" + machine.gateway() + "=agentless",
+                        "--agentless-hosts-listen=" + machine.address() + ":3392",
+                        "--agentless-hosts-check-port=" + AGENT_CHECK_PORT,
+                        "--brokers="
+                                + cluster.endpoints().stream()
+                                        .map(Endpoint::address)
+                                        .collect(Collectors.joining(","))));
+        Waiting.until("the gateway listens", LIMIT, () -> machine.isListening(DesktopHost.GATEWAY_PORT));
+    }
+}

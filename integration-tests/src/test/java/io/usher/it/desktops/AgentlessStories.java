@@ -1,0 +1,138 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.AgentlessHosts.SHADOW_COLOUR;
+import static io.usher.it.desktops.AgentlessHosts.XRDP_COLOUR;
+import static io.usher.it.desktops.HostLab.ALICE;
+import static io.usher.it.desktops.HostLab.BOB;
+import static io.usher.it.desktops.TrialSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import io.usher.proto.v1.Session;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Two real RDP servers without anything of Usher, and stock clients that come through a gateway. */
+@Stories
+@Tag("desktops")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class AgentlessStories {
+    /** The servers compress with loss. */
+    private static final int TOLERANCE = 12;
+
+    private final DesktopLab lab;
+    private final TrialSite site;
+    private final DesktopHost xrdp;
+    private final DesktopHost shadow;
+    private final DesktopHost gatewayMachine;
+
+    AgentlessStories(HostLab hosts) {
+        lab = hosts.machines();
+        site = hosts.site();
+        xrdp = hosts.agentless().xrdp();
+        shadow = hosts.agentless().shadow();
+        gatewayMachine = hosts.agentless().gateway();
+    }
+
+    @Test
+    void usersComeBackToTheirHostsWhileDrainsKeepOthersOut() {
+        answerAgentCheck(shadow, "drain 90%", 100);
+        Session ofAlice = visit(ALICE, XRDP_COLOUR);
+        String desktop = xrdp.desktopOf(ALICE).orElseThrow();
+        answerAgentCheck(shadow, "ready 25%", 750);
+        drain(xrdp);
+        Session ofBob = visit(BOB, SHADOW_COLOUR);
+        assertThat(List.of(ofAlice.getHost(), ofBob.getHost())).containsExactly("hosts/xrdp", "hosts/shadow");
+
+        // Each comes back while only the other host takes new users.
+        assertThat(visit(ALICE, XRDP_COLOUR).getName()).isEqualTo(ofAlice.getName());
+        assertThat(xrdp.desktopOf(ALICE)).contains(desktop);
+        site.run("host enable xrdp");
+        drain(shadow);
+        assertThat(visit(BOB, SHADOW_COLOUR).getName()).isEqualTo(ofBob.getName());
+        assertThat(xrdp.desktopOf(BOB)).isEmpty();
+    }
+
+    @Test
+    void userNameIsNoSecondFactor() {
+        drain(shadow);
+        site.change("security update --second-factor=required", "security update --second-factor=off");
+        lab.connect(ALICE, gatewayMachine.gateway(), 0).awaitEnd(LIMIT);
+        assertThat(gatewayMachine.log("gateway.out")).content().contains("reason=second_factor_required user='alice'");
+        site.change("security update --second-factor-exempt=10.99.0.0/24", "security update --second-factor-exempt=");
+        visit(ALICE, XRDP_COLOUR);
+    }
+
+    @Test
+    void fileServesItsFirstClientUntilTheLogonOrALaterAssignment() {
+        drain(xrdp);
+        Path replaced = xrdp.log("replaced.rdp");
+        Path file = xrdp.log("bob.rdp");
+        site.assign("--user=bob agentless --rdp=" + replaced);
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), replaced)).isTrue();
+        site.assign("--user=bob agentless --rdp=" + file);
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), replaced))
+                .as("after a later assignment")
+                .isFalse();
+
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file)).isTrue();
+        assertThat(FileClient.isAdmitted(xrdp.machine(), file))
+                .as("another client")
+                .isFalse();
+        Waiting.until("the earlier window is gone", LIMIT, () -> !shows(SHADOW_COLOUR));
+        DesktopClient window = lab.open(BOB, file);
+        Waiting.until("bob sees the desktop", LIMIT, () -> shows(SHADOW_COLOUR));
+        window.close();
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file))
+                .as("after the logon")
+                .isFalse();
+    }
+
+    /** Answers the gateway's next agent check on the host, and waits until the brokers have the load. */
+    private void answerAgentCheck(DesktopHost host, String answer, int cpuPermille) {
+        List<String> service =
+                List.of("socat", "TCP-LISTEN:" + AgentlessHosts.AGENT_CHECK_PORT + ",reuseaddr", "EXEC:echo " + answer);
+        host.start("agent-check", service);
+        site.awaitHost(host, "reports " + answer, found -> found.getLoad().getCpuPermille() == cpuPermille);
+    }
+
+    private void drain(DesktopHost host) {
+        site.change("host drain " + host.name(), "host enable " + host.name());
+    }
+
+    /** Connects, sees the background of the host, and closes the window. */
+    private Session visit(LabUser user, int colour) {
+        DesktopClient window = lab.connect(user, gatewayMachine.gateway(), 0);
+        Session session = Waiting.forValue(
+                user + " has an active session",
+                LIMIT,
+                () -> site.openSessions().stream()
+                        .filter(found ->
+                                found.getUser().equals(user.name()) && found.getState() == Session.State.STATE_ACTIVE)
+                        .findFirst());
+        Waiting.until(user + " sees the desktop of " + session.getHost(), LIMIT, () -> shows(colour));
+        window.close();
+        site.awaitState(session.getName(), Session.State.STATE_DISCONNECTED);
+        return session;
+    }
+
+    private boolean shows(int colour) {
+        Path picture = xrdp.log("screen.png");
+        lab.screenshot(picture);
+        try {
+            int found = ImageIO.read(picture.toFile()).getRGB(780, 580);
+            return List.of(0, 8, 16).stream()
+                    .allMatch(shift -> Math.abs(((found >> shift) & 0xff) - ((colour >> shift) & 0xff)) < TOLERANCE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + picture, e);
+        }
+    }
+}

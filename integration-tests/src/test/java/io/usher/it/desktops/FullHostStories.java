@@ -1,0 +1,105 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.HostLab.ALICE;
+import static io.usher.it.desktops.HostLab.BOB;
+import static io.usher.it.desktops.TrialSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Destructive;
+import io.usher.it.fixture.Stories;
+import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.Session;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A host whose xrdp accepts one session, of Xvnc. */
+@Stories
+@Tag("desktops")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class FullHostStories {
+    private final HostLab lab;
+    private final TrialSite site;
+
+    FullHostStories(HostLab lab) {
+        this.lab = lab;
+        this.site = lab.site();
+    }
+
+    @Test
+    @Destructive
+    void keepsADesktopOfXvncAndSendsOtherUsersElsewhere() {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/Xvnc")),
+                "this story needs Xvnc: apt install tigervnc-standalone-server");
+        site.run("pool update office --max-sessions-per-host=4");
+        DesktopHost small = lab.machines().addHost("h3", files -> {
+            files.set("xrdp.ini", "autorun", "Xvnc");
+            files.set("sesman.ini", "MaxSessions", "1");
+        });
+        site.join(small, lab.cluster().endpoints());
+        site.run("host update h3 --label=zone=north");
+        site.publish("north", "--prefer-label=zone=north");
+        site.run("host drain h1");
+        site.awaitHost(small, "has the one seat of its xrdp", host -> host.getEffectiveMaxSessions() == 1);
+
+        keepTheDesktopOfXvnc(small);
+
+        Assignment elsewhere = site.assign("--user=bob north");
+        assertThat(elsewhere.getHost()).isEqualTo("hosts/h2");
+        site.run("session reset --user=bob --yes");
+        site.awaitState(elsewhere.getSession(), Session.State.STATE_ENDED);
+
+        // xrdp keeps the limit that it was started with, while the file has another one.
+        small.set("sesman.ini", "MaxSessions", "50");
+        site.awaitHost(small, "has the seats of its pool", host -> host.getEffectiveMaxSessions() == 4);
+        comeBackElsewhere(small);
+    }
+
+    private void keepTheDesktopOfXvnc(DesktopHost host) {
+        Assignment first = site.assign("--user=alice north");
+        DesktopClient window = connect(ALICE, first);
+        String desktop = Waiting.forValue("alice has a desktop", LIMIT, () -> host.desktopOf(ALICE));
+        site.awaitSession(
+                first.getSession(),
+                "has its key",
+                session -> session.getHostKey().startsWith("xrdp-"));
+        site.awaitState(first.getSession(), Session.State.STATE_ACTIVE);
+        site.run("session disconnect --user=alice");
+        window.awaitEnd(LIMIT);
+        site.awaitState(first.getSession(), Session.State.STATE_DISCONNECTED);
+
+        Assignment again = site.assign("--user=alice north");
+        connect(ALICE, again);
+        site.awaitState(first.getSession(), Session.State.STATE_ACTIVE);
+        assertThat(again.getSession()).isEqualTo(first.getSession());
+        assertThat(host.desktopOf(ALICE)).contains(desktop);
+    }
+
+    private void comeBackElsewhere(DesktopHost full) {
+        site.publish("anywhere", "--kind=desktop");
+        site.run("host drain h2");
+        Assignment inVain = site.assign("--user=bob anywhere");
+        assertThat(inVain.getHost()).isEqualTo("hosts/" + full.name());
+        DesktopClient window = connect(BOB, inVain);
+        site.awaitState(inVain.getSession(), Session.State.STATE_ACTIVE);
+        Waiting.until(
+                "xrdp refuses a second session",
+                LIMIT,
+                () -> full.hasLogged("xrdp-sesman.log", "max concurrent session limit exceeded"));
+        site.run("host enable h2");
+        window.close();
+        site.awaitState(inVain.getSession(), Session.State.STATE_ENDED);
+
+        assertThat(site.assign("--user=bob anywhere").getHost()).isEqualTo("hosts/h2");
+    }
+
+    private DesktopClient connect(LabUser user, Assignment assignment) {
+        return lab.machines().connect(user, assignment.getEndpoint(), assignment.getTicket(), 0);
+    }
+}
