@@ -115,6 +115,11 @@ final class Presence {
         }
     }
 
+    /** The same for the desktop with this key. */
+    void closeClientsArrivingAt(String key) {
+        Optional.ofNullable(sessionOfKey.get(key)).ifPresent(this::closeArrivingClients);
+    }
+
     /** Records that a client has disconnected: from now on its desktop has to appear within the time limit. */
     void left(SessionId session, Duration now) {
         connected.remove(session);

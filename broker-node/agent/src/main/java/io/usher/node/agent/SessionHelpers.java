@@ -243,6 +243,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
 
     @Override
     public void reset(String key) {
+        presence.closeClientsArrivingAt(key);
         loop.atSource(() -> {
             try {
                 source.reset(key);

@@ -250,13 +250,23 @@ class AgentLaunchTest {
                 .isFalse();
     }
 
-    @Test
-    void endsANewSessionThatRunsAProgramOfTheClient() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void endsANewSessionThatRunsAProgramOfTheClientAndFreesItsSeat(boolean isAttached) {
+        fixture.stopClock();
+        String key = fixture.sessions.arrive(new UserName(USER));
+        if (!isAttached) {
+            fixture.sessions.disconnect(key);
+        }
+        awaitObservation();
         admit(100, application("editor"));
-        String key = startSession(fixture.now(), Optional.of("xterm"));
+        fixture.displays.put(key, new XDisplay(10, fixture.now(), Optional.of("xterm")));
 
         await().untilAsserted(() -> assertThat(fixture.resets).containsExactly(key));
         awaitEntry(entry -> assertThat(entry.getFailedLaunch().getError()).contains("alternate shell"));
+        fixture.sessions.end(key);
+        await().untilAsserted(() ->
+                assertThat(fixture.current().lastInventory().getEntriesList()).isEmpty());
     }
 
     @Test
