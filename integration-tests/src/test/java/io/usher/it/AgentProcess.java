@@ -71,7 +71,7 @@ public final class AgentProcess implements AutoCloseable {
     }
 
     /** Ends it at once, without a word to any broker. */
-    void kill() {
+    public void kill() {
         process.kill();
     }
 

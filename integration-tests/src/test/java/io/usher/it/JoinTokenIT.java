@@ -2,6 +2,7 @@ package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
@@ -19,8 +20,6 @@ import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -124,7 +122,8 @@ class JoinTokenIT {
                 configuration,
                 "site: {id: joined}\nbroker: {id: " + id + "}\nstorage: {directory: " + folder.resolve(id)
                         + ", minimum-free: 64MiB}\nsecurity: {administrators: ['cn:alice']}\napi: {listen: '127.0.0.1:"
-                        + apis.get(id) + "'}\ntls: {directory: " + directory(id).path() + "}\n" + more);
+                        + apis.get(id) + "'}\ntls: {directory: " + directory(id).path() + "}\n"
+                        + "election: {least-timeout: 1s, most-timeout: 2s}\n" + more);
         OsProcess process = OsProcess.start(
                 id,
                 Installation.ofThisBuild()
@@ -136,36 +135,19 @@ class JoinTokenIT {
 
     /** What the command prints, also where it fails. */
     private String usher(String arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Installation.ofThisBuild().home().resolve("bin/usher").toString());
-        command.addAll(List.of(arguments.split(" ")));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         TlsDirectory own = new TlsDirectory(folder.resolve("alice"));
-        builder.environment()
-                .putAll(Map.of(
-                        "JAVA_HOME",
-                        System.getProperty("usher.build.jdk"),
-                        "USHER_TIMEOUT",
-                        "30s",
-                        "USHER_CA",
-                        own.authority().toString(),
-                        "USHER_CERT",
-                        own.clientCertificate().toString(),
-                        "USHER_KEY",
-                        own.clientKey().toString(),
-                        "USHER_SERVER",
-                        apis.values().stream().map(api -> "127.0.0.1:" + api).collect(Collectors.joining(","))));
-        try {
-            Process process = builder.start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            return output;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError("interrupted", e);
-        }
+        Map<String, String> environment = Map.of(
+                "USHER_TIMEOUT",
+                "30s",
+                "USHER_CA",
+                own.authority().toString(),
+                "USHER_CERT",
+                own.clientCertificate().toString(),
+                "USHER_KEY",
+                own.clientKey().toString(),
+                "USHER_SERVER",
+                apis.values().stream().map(api -> "127.0.0.1:" + api).collect(Collectors.joining(",")));
+        return CommandResult.of(environment, List.of(arguments.split(" "))).output();
     }
 
     private static void delete(Path directory) throws IOException {

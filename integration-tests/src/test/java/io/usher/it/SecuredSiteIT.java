@@ -102,7 +102,8 @@ class SecuredSiteIT {
             Files.writeString(
                     configuration,
                     "site: {id: secured}\nbroker: {id: " + id + "}\nstorage: {directory: " + folder.resolve(id)
-                            + ", minimum-free: 64MiB}\nsecurity: {administrators: ['cn:alice']}\n" + peers
+                            + ", minimum-free: 64MiB}\nsecurity: {administrators: ['cn:alice']}\n"
+                            + "election: {least-timeout: 1s, most-timeout: 2s}\n" + peers
                             + tls.get(i));
             start(id, "server --storage-first-start --config " + configuration);
         }

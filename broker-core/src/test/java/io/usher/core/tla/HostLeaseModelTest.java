@@ -26,9 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * without any single one. See {@code src/tla/README.md}. Each search is a process of its own, most with one thread, so
  * two run at a time.
  */
-@Tag("any-jdk")
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("release")
 class HostLeaseModelTest {
 
     @TempDir

@@ -1,5 +1,6 @@
 package io.usher.node.command;
 
+import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.EnvironmentOptions;
 import io.usher.node.cli.ExecutionFailures;
 import io.usher.node.cli.ExitCode;
@@ -7,6 +8,7 @@ import io.usher.node.cli.HelpLayout;
 import io.usher.node.cli.StandardOutput;
 import io.usher.node.cli.UsageFailures;
 import io.usher.node.command.local.ConfigurationFlags;
+import io.usher.node.command.local.ProcessStarters;
 import io.usher.node.wire.HostNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -55,10 +58,15 @@ public final class Main {
      * @return the exit code
      */
     public static int run(PrintWriter output, String... arguments) {
-        return commandLineFor(UsherCommand.ofProcess(), arguments)
-                .setOut(output)
-                .setErr(output)
-                .execute(arguments);
+        return run(System.getenv(), output, arguments);
+    }
+
+    /** The same with other environment variables than those of this process. */
+    public static int run(Map<String, String> environment, PrintWriter output, String... arguments) {
+        CommandEnvironment own = CommandEnvironment.ofProcess();
+        UsherCommand root = new UsherCommand(
+                new CommandEnvironment(environment, own.clock(), own.terminal()), ProcessStarters.ofThisBuild());
+        return commandLineFor(root, arguments).setOut(output).setErr(output).execute(arguments);
     }
 
     /** {@code PrintStream} swallows write errors, so a writer on top of it would never report them. */

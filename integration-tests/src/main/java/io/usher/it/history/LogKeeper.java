@@ -108,7 +108,7 @@ public final class LogKeeper implements Closeable {
         }
     }
 
-    /** Returns all segments that ever existed, for {@link LogReader}. Brokers should be down. */
+    /** Returns all segments that ever existed, for {@link LogReader}. */
     public List<Path> segments() {
         keepAll();
         return segmentsBelow(kept);

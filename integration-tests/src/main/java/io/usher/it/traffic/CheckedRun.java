@@ -111,14 +111,25 @@ public final class CheckedRun implements AutoCloseable {
 
     /** The same for brokers of several releases: {@code comparable} removes the fields that not all of them send. */
     public Result finish(UnaryOperator<Message> comparable) {
+        long committed = settle();
+        cluster.brokers().parallelStream().forEach(ServerProcess::stop);
+        return check(LogReader.read(keeper.segments(), committed), comparable);
+    }
+
+    /** The same as {@link #finish()}, but the brokers keep running. */
+    public Result finishAndLeaveRunning() {
+        long committed = settle();
+        return check(LogReader.read(keeper.segments(), committed), UnaryOperator.identity());
+    }
+
+    /** Ends all traffic, and returns an index that every broker has applied since. */
+    private long settle() {
         long committed = cluster.awaitEqualDigests();
         lookOnceMore();
         watchers.forEach(watcher -> Waiting.until("something that a watch shows", LIMIT, watcher::hasSeenAny));
         watchers.forEach(Watcher::close);
         fleet.ifPresent(HostFleet::close);
-        committed = Math.max(committed, cluster.awaitEqualDigests());
-        cluster.brokers().parallelStream().forEach(ServerProcess::stop);
-        return check(LogReader.read(keeper.segments(), committed), comparable);
+        return Math.max(committed, cluster.awaitEqualDigests());
     }
 
     /** Ends a run whose brokers cannot reach the same state, and checks it against whatever their disks hold. */

@@ -17,6 +17,7 @@ import io.usher.proto.v1.Site;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateSiteRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 
 /** Creates the pool and the resources that a workload needs. */
@@ -39,22 +40,28 @@ public final class Farm {
      * @return the revision from which on they exist
      */
     public static long setUp(CallingClient client, Pool.Builder pool) {
+        return setUp(client, POOL, pool);
+    }
+
+    /** The same for a pool with another id. */
+    public static long setUp(CallingClient client, String poolId, Pool.Builder pool) {
         must(client.call(
                 PoolServiceGrpc.getCreatePoolMethod(),
                 CreatePoolRequest.newBuilder()
-                        .setPoolId(POOL)
+                        .setPoolId(poolId)
                         .setPool(pool)
                         .setRequestId(newRequestId())
                         .build(),
                 LIMIT));
         must(client.call(
                 ResourceServiceGrpc.getCreateResourceMethod(),
-                publish(DESKTOP, Resource.newBuilder().setKind(Resource.Kind.KIND_DESKTOP)),
+                publish(DESKTOP, poolId, Resource.newBuilder().setKind(Resource.Kind.KIND_DESKTOP)),
                 LIMIT));
         return must(client.call(
                         ResourceServiceGrpc.getCreateResourceMethod(),
                         publish(
                                 EDITOR,
+                                poolId,
                                 Resource.newBuilder()
                                         .setKind(Resource.Kind.KIND_APPLICATION)
                                         .setCommandLine("editor")),
@@ -79,15 +86,21 @@ public final class Farm {
 
     /** Returns how many hosts have registered and reported their load. */
     public static int hostsUp(CallingClient client) {
-        return (int) must(client.call(
+        return (int) hosts(client).stream().filter(Farm::isUp).count();
+    }
+
+    /** Whether a host has registered and reported its load. */
+    public static boolean isUp(Host host) {
+        return host.getState() == Host.State.STATE_UP && host.getLoad().getMemoryTotalBytes() > 0;
+    }
+
+    /** Returns the first thousand hosts. */
+    public static List<Host> hosts(CallingClient client) {
+        return must(client.call(
                         HostServiceGrpc.getListHostsMethod(),
                         ListHostsRequest.newBuilder().setPageSize(1000).build(),
                         LIMIT))
-                .getHostsList()
-                .stream()
-                .filter(host -> host.getState() == Host.State.STATE_UP)
-                .filter(host -> host.getLoad().getMemoryTotalBytes() > 0)
-                .count();
+                .getHostsList();
     }
 
     /** Returns a new request id. */
@@ -103,10 +116,10 @@ public final class Farm {
         throw new IllegalStateException("expected an answer, found " + outcome);
     }
 
-    private static CreateResourceRequest publish(String id, Resource.Builder resource) {
+    private static CreateResourceRequest publish(String id, String poolId, Resource.Builder resource) {
         return CreateResourceRequest.newBuilder()
                 .setResourceId(id)
-                .setResource(resource.addPools("pools/" + POOL))
+                .setResource(resource.addPools("pools/" + poolId))
                 .setRequestId(newRequestId())
                 .build();
     }

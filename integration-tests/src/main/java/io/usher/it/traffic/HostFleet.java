@@ -36,11 +36,17 @@ public final class HostFleet implements AutoCloseable {
     /**
      * The configuration of the hosts.
      *
-     * @param count number of hosts; their ids are h01, h02 and so on
+     * @param count number of hosts
      * @param pool id of their pool
      * @param seats seats of each; 0 for the limit of the pool
+     * @param prefix of their ids, before 01, 02 and so on
      */
-    public record Shape(int count, String pool, int seats) {}
+    public record Shape(int count, String pool, int seats, String prefix) {
+
+        public Shape(int count, String pool, int seats) {
+            this(count, pool, seats, "h");
+        }
+    }
 
     /** Starts the hosts; they register by themselves. */
     public HostFleet(List<Endpoint> brokers, Recorder recorder, Shape shape) {
@@ -53,7 +59,7 @@ public final class HostFleet implements AutoCloseable {
     }
 
     private void add(int number, Shape shape) {
-        String name = String.format(Locale.ROOT, "h%02d", number);
+        String name = String.format(Locale.ROOT, "%s%02d", shape.prefix(), number);
         HostLine line = new HostLine(name, recorder);
         BrokerConnections to = new BrokerConnections(address -> NettyChannelBuilder.forTarget(direct(address))
                 .usePlaintext()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +47,7 @@ class CampaignIT {
     }
 
     @Test
+    @Tag("release")
     void findsAMissingFsync() {
         // Alone, since a broker that happened to keep its writes would repair the others.
         ClusterBuilder broker = Round.brokers().withBrokers(1).withJvmOptions(Plant.MISSING_FSYNC.jvmOption());
@@ -56,6 +58,7 @@ class CampaignIT {
     }
 
     @Test
+    @Tag("release")
     void findsAForgottenVote() {
         ClusterBuilder brokers = Round.brokers().withJvmOptions(Plant.FORGOTTEN_VOTE.jvmOption());
 

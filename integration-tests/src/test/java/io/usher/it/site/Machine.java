@@ -2,12 +2,14 @@ package io.usher.it.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.cluster.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -54,6 +56,8 @@ record Machine(String name, Path root, String address) {
 
     private String unit(String command, String service, String flags) {
         return "export JAVA_HOME='" + JDK + "' USHER_STORAGE_MINIMUM_FREE=64MiB"
+                // A busy machine must cause no election.
+                + " USHER_ELECTION_LEAST_TIMEOUT=1s USHER_ELECTION_MOST_TIMEOUT=2s"
                 + " USHER_JAVA_OPTS='" + SERVICE_OPTIONS + "'\n"
                 + "exec '" + USHER + "' " + command + " --config '" + root + "/etc/usher/" + service + ".yaml'"
                 + flags + "\n";
@@ -101,10 +105,20 @@ record Machine(String name, Path root, String address) {
 
     /** Runs a command once; its arguments are separated by spaces. */
     Result attempt(String arguments) throws IOException, InterruptedException {
-        return attempt(arguments, "");
+        // A command that changes the machine runs its systemctl, which it finds on the PATH of its process.
+        if (arguments.contains(" --root ") || arguments.contains(" --config ")) {
+            return attempt(arguments, "");
+        }
+        CommandResult result = CommandResult.of(environment(), List.of(arguments.split(" ")));
+        return new Result(result.status(), result.output());
     }
 
-    /** The same with a text on standard input. */
+    private Map<String, String> environment() {
+        // A busy machine takes longer than people usually wait.
+        return Map.of("HOME", root.toString(), "USHER_TIMEOUT", "60s");
+    }
+
+    /** The same in a process, with a text on standard input. */
     Result attempt(String arguments, String input) throws IOException, InterruptedException {
         return attempt(List.of(), arguments, input);
     }
@@ -122,9 +136,7 @@ record Machine(String name, Path root, String address) {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", JDK);
-        builder.environment().put("HOME", root.toString());
-        // A busy machine takes longer than people usually wait.
-        builder.environment().put("USHER_TIMEOUT", "60s");
+        builder.environment().putAll(environment());
         builder.environment().remove("XDG_CONFIG_HOME");
         builder.environment().put("PATH", root.resolve("programs") + ":" + System.getenv("PATH"));
         Process process = builder.start();

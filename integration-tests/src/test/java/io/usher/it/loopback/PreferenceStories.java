@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,20 +26,22 @@ import org.junit.jupiter.api.Timeout;
 /** What administrators set on brokers decides who leads after the primary was killed, and who serves. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-class PreferenceIT {
+class PreferenceStories {
 
     /** Includes the start of a broker on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Workspace site;
+    private final LoopbackSite site;
+    private final Workspace workspace;
 
-    PreferenceIT(Workspace site) {
+    PreferenceStories(LoopbackSite site, Workspace workspace) {
         this.site = site;
+        this.workspace = workspace;
     }
 
     @Test
     void theHighestPriorityLeadsNextAndAgainWhenItIsBackAndADisabledBrokerNeitherLeadsNorServes() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
+        TestCluster cluster = site.cluster();
         cluster.awaitEqualDigests();
         ServerProcess first = cluster.awaitPrimary();
         // Without a priority the one before it would stand first.
@@ -60,7 +62,7 @@ class PreferenceIT {
 
         // It comes back, and takes the lead: at once so soon after an election, and otherwise once it has been steady.
         run(cluster, first, "broker", "update", preferred.id(), "--failback-after", "3s");
-        SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), List.of(first.endpoint())));
+        SteadyCalls people = workspace.keep(new SteadyCalls(cluster.client(), List.of(first.endpoint())));
         preferred.start();
         Waiting.until("the lead to come back", TIMEOUT, () -> cluster.awaitPrimary() == preferred);
         people.close();
@@ -69,6 +71,7 @@ class PreferenceIT {
 
         run(cluster, other, "broker", "enable", other.id());
         Waiting.until("clients to be served", TIMEOUT, () -> "POOL_NOT_FOUND".equals(asked(cluster, other)));
+        run(cluster, first, "broker", "update", preferred.id(), "--priority", "0", "--failback-after", "0s");
     }
 
     /** Brokers tell the site about themselves within a second after they began. */
@@ -93,7 +96,7 @@ class PreferenceIT {
             return Optional.ofNullable(StatusProto.fromThrowable(e)).stream()
                     .flatMap(status -> status.getDetailsList().stream())
                     .filter(detail -> detail.is(ErrorInfo.class))
-                    .map(PreferenceIT::reason)
+                    .map(PreferenceStories::reason)
                     .findFirst()
                     .orElse("");
         }

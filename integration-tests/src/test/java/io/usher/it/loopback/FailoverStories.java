@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,27 +24,28 @@ import org.junit.jupiter.api.Timeout;
 /** Brokers die, stop and come back while people work. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Stories
-class FailoverIT {
+class FailoverStories {
 
-    private static final HostFleet.Shape SIX_HOSTS = new HostFleet.Shape(6, Farm.POOL, 5);
     private static final Workload.Pace BUSY = new Workload.Pace(40, Duration.ofMillis(40));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** Logons that take people longer than brokers wait for each other. */
     private static final int MORE_THAN_A_TIMEOUT = 100;
 
-    private final Workspace site;
+    private final LoopbackSite site;
+    private final Workspace workspace;
 
-    FailoverIT(Workspace site) {
+    FailoverStories(LoopbackSite site, Workspace workspace) {
         this.site = site;
+        this.workspace = workspace;
     }
 
     @Test
     void keepsEveryPromiseWhenPrimaryAndSecondariesAreKilled() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         Watcher watcher = watcherOfAWorkingSite(run);
         Workload people = work(run);
-        AccessStream siem = new AccessStream(site.keep(cluster.client()));
+        AccessStream siem = new AccessStream(workspace.keep(cluster.client()));
 
         for (int round = 0; round < 2; round++) {
             awaitMoreWork(people);
@@ -67,19 +68,18 @@ class FailoverIT {
                     .startsWith(streamed);
         }
 
-        Result result = run.finish();
+        Result result = site.assertHistoryIsCorrect();
         siem.assertHasEachLaunchOf(result.log());
 
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
-        assertThat(result.coverage().terms()).as("terms in the log").isGreaterThan(2);
+        assertThat(site.elections()).isGreaterThanOrEqualTo(2);
         assertThat(watcher.streams()).as("streams of the watch").isGreaterThan(1);
     }
 
     @Test
     void keepsEveryPromiseWhenBrokersStopForAWhileAndGoOn() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         watcherOfAWorkingSite(run);
         Workload people = work(run);
 
@@ -96,10 +96,9 @@ class FailoverIT {
         }
         awaitMoreWork(people);
         people.close();
-        Result result = run.finish();
+        site.assertHistoryIsCorrect();
 
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
-        assertThat(result.coverage().terms()).as("terms in the log").isGreaterThan(2);
+        assertThat(site.elections()).isGreaterThanOrEqualTo(2);
     }
 
     /** The broker that did not lead before and does not now. */
@@ -114,13 +113,13 @@ class FailoverIT {
     private Watcher watcherOfAWorkingSite(CheckedRun run) {
         var administrator = run.client();
         Farm.setLeases(administrator, Duration.ofSeconds(8), Duration.ofSeconds(12));
-        long revision = Farm.setUp(administrator, Pool.newBuilder().setMaxSessionsPerHost(10));
+        long revision = site.publish(Pool.newBuilder().setMaxSessionsPerHost(10));
         return run.watch(revision);
     }
 
     private Workload work(CheckedRun run) {
-        HostFleet fleet = run.hosts(SIX_HOSTS);
-        return site.keep(new Workload(run.clients(6), fleet, BUSY, site.seed()));
+        HostFleet fleet = run.hosts(site.shape(6, 5));
+        return workspace.keep(new Workload(run.clients(6), fleet, BUSY, workspace.seed()));
     }
 
     private static void awaitMoreWork(Workload people) {

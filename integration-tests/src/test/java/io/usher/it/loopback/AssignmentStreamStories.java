@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,10 @@ import io.usher.client.SiteClient;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
-import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
-import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.RecordingClient;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -24,29 +23,29 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The client library sends assignments on a stream while its broker dies. */
 @Timeout(480)
-@Tag("smoke")
 @Stories
-class AssignmentStreamIT {
+class AssignmentStreamStories {
 
     private static final int USERS = 2_000;
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private final Workspace site;
+    private final LoopbackSite site;
 
-    AssignmentStreamIT(Workspace site) {
+    AssignmentStreamStories(LoopbackSite site) {
         this.site = site;
     }
 
+    /** With its sessions no list fits on one page, so the lists of later stories would go unchecked. */
     @Test
+    @Destructive
     void everyRequestIsAnsweredAndCarriedOutOnceWhenThePrimaryIsKilledInTheMiddleOfAStream() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        furnish(site.record(cluster));
+        TestCluster cluster = site.cluster();
+        furnish(site.run());
         ServerProcess primary = cluster.awaitPrimary();
         String[] brokers = Stream.concat(Stream.of(primary), cluster.secondaries().stream())
                 .map(broker -> broker.endpoint().address())
@@ -80,12 +79,12 @@ class AssignmentStreamIT {
         }
     }
 
-    private static void furnish(CheckedRun run) {
+    private void furnish(CheckedRun run) {
         RecordingClient administrator = run.client();
         Farm.setLeases(administrator, Duration.ofMinutes(1), Duration.ofMinutes(2));
-        Farm.setUp(administrator, Pool.newBuilder().setTicketLifetime(Durations.fromMinutes(1)));
-        run.hosts(new HostFleet.Shape(1, Farm.POOL, 2 * USERS));
-        Waiting.until("the host", LIMIT, () -> Farm.hostsUp(administrator) == 1);
+        site.publish(Pool.newBuilder().setTicketLifetime(Durations.fromMinutes(1)));
+        run.hosts(site.shape(1, 2 * USERS));
+        Waiting.until("the host", LIMIT, () -> site.hostsUp() == 1);
     }
 
     private static AssignSessionRequest request(int user) {

@@ -1,7 +1,8 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.AgentProcess;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
@@ -9,7 +10,6 @@ import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.history.Stay;
 import io.usher.it.traffic.CheckedRun;
-import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.FleetHost;
 import io.usher.it.traffic.HostFleet;
@@ -33,35 +33,37 @@ import org.junit.jupiter.api.Timeout;
 /** A host falls off the network with users on it, or loses the only broker that it was set up with. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Stories
-class HostLossIT {
+class HostLossStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration HOST_LEASE = Duration.ofSeconds(3);
     private static final Duration LOST_AFTER = Duration.ofSeconds(5);
 
-    private final Workspace site;
+    private final LoopbackSite site;
+    private final Workspace workspace;
 
     private TestCluster cluster;
     private CheckedRun run;
     private RecordingClient client;
 
-    HostLossIT(Workspace site) {
+    HostLossStories(LoopbackSite site, Workspace workspace) {
         this.site = site;
+        this.workspace = workspace;
     }
 
     @BeforeEach
     void threeBrokersAndAFarm() {
-        cluster = site.start(TestCluster.aCluster().withBrokers(3).with("agents.ping-interval", "500ms"));
-        run = site.record(cluster);
+        cluster = site.cluster();
+        run = site.run();
         client = run.client();
         Farm.setLeases(client, HOST_LEASE, LOST_AFTER);
-        Farm.setUp(client, Pool.newBuilder());
+        site.publish(Pool.newBuilder());
     }
 
     @Test
     void givesAUserAnotherSessionOnlyWhenTheHostsLeaseIsOverAndEndsTheOldOneWhenTheHostIsBack() {
-        HostFleet fleet = run.hosts(new HostFleet.Shape(2, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
+        HostFleet fleet = run.hosts(site.shape(2, 10));
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         Assignment first = assign();
         FleetHost host = fleet.host(first.getHost());
         assertThat(arrive(host, first)).isInstanceOf(Entry.Granted.class);
@@ -89,16 +91,15 @@ class HostLossIT {
                 () -> host.users().isEmpty());
         assertThat(host.stays()).hasSize(1).extracting(Stay::until).allMatch(java.util.OptionalLong::isPresent);
         assertThat(stateOf(elsewhere)).isEqualTo(Session.State.STATE_ACTIVE);
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        site.assertHistoryIsCorrect();
     }
 
     @Test
     void sendsAUserElsewhereLongBeforeTheHostIsLostWhenNobodyAnswersAtTheSessionHost() {
         // The host is not lost before the limit below is over.
         Farm.setLeases(client, LIMIT, LIMIT.multipliedBy(2));
-        HostFleet fleet = run.hosts(new HostFleet.Shape(2, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
+        HostFleet fleet = run.hosts(site.shape(2, 10));
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         Assignment first = assign();
         FleetHost host = fleet.host(first.getHost());
         host.turnAway(first);
@@ -113,15 +114,14 @@ class HostLossIT {
         });
 
         assertThat(arrive(fleet.host(elsewhere.getHost()), elsewhere)).isInstanceOf(Entry.Granted.class);
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        site.assertHistoryIsCorrect();
     }
 
     @Test
     void hostsThatWereSetUpWithOneBrokerGoOnWithTheOthersWhenThatOneIsGone() {
         ServerProcess known = cluster.secondaries().get(0);
-        HostFleet fleet = run.hosts(List.of(known.endpoint()), new HostFleet.Shape(2, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
+        HostFleet fleet = run.hosts(List.of(known.endpoint()), site.shape(2, 10));
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         String address = known.endpoint().address();
         assertThat(fleet.hosts()).allMatch(host -> host.broker().equals(Optional.of(address)));
 
@@ -144,28 +144,26 @@ class HostLossIT {
 
         // Only so that what it knew can be checked as well.
         known.start();
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        site.assertHistoryIsCorrect();
     }
 
     @Test
     void missesAnAgentThatWasKilledAndTakesItBackWhenItIsStartedAgain() {
         Map<String, AgentProcess> agents = Map.of("hosts/h1", startAgent("h1"), "hosts/h2", startAgent("h2"));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         String host = assign().getHost();
 
         Optional.ofNullable(agents.get(host)).orElseThrow().kill();
 
         Waiting.until("a session elsewhere", LIMIT, () -> !assign().getHost().equals(host));
-        Waiting.until("the host to be missed", LIMIT, () -> Farm.hostsUp(client) == 1);
+        Waiting.until("the host to be missed", LIMIT, () -> site.hostsUp() == 1);
         startAgent(host.substring("hosts/".length()));
-        Waiting.until("the host to be back", LIMIT, () -> Farm.hostsUp(client) == 2);
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        Waiting.until("the host to be back", LIMIT, () -> site.hostsUp() == 2);
+        site.assertHistoryIsCorrect();
     }
 
     private AgentProcess startAgent(String host) {
-        return site.keep(AgentProcess.start(cluster, site.folder(), host, Farm.POOL, Map.of()));
+        return workspace.keep(AgentProcess.start(cluster, workspace.folder(), host, site.pool(), Map.of()));
     }
 
     private Assignment assign() {

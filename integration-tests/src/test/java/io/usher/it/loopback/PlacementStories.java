@@ -1,7 +1,8 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.AgentProcess;
 import io.usher.it.client.CallOutcome;
 import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.ServerProcess;
@@ -10,7 +11,6 @@ import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
-import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.RecordingClient;
 import io.usher.proto.v1.AssignSessionRequest;
@@ -38,25 +38,27 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-class PlacementIT {
+class PlacementStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String EAST = "10.1.0.7";
 
-    private final Workspace site;
+    private final LoopbackSite site;
+    private final Workspace workspace;
 
-    PlacementIT(Workspace site) {
+    PlacementStories(LoopbackSite site, Workspace workspace) {
         this.site = site;
+        this.workspace = workspace;
     }
 
     @Test
     void keepsDesktopsSessionsLabelsAndCountersOverTheDeathOfThePrimary() throws IOException {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         RecordingClient client = run.client();
         setUp(cluster);
         Path counters = startAgents(cluster);
-        Waiting.until("all hosts", LIMIT, () -> Farm.hostsUp(client) == 8);
+        Waiting.until("all hosts", LIMIT, () -> site.hostsUp() == 8);
         ServerProcess asked = cluster.secondaries().get(0);
         usher(
                 cluster,
@@ -93,9 +95,8 @@ class PlacementIT {
 
         secondariesExplainForeseeAndReplay(cluster);
 
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
-        assertThat(result.coverage().terms()).isGreaterThan(1);
+        site.assertHistoryIsCorrect();
+        assertThat(site.elections()).isGreaterThanOrEqualTo(1);
     }
 
     private static void setUp(TestCluster cluster) {
@@ -119,16 +120,16 @@ class PlacementIT {
 
     /** Returns the folder of the files that agents read their counters from. */
     private Path startAgents(TestCluster cluster) throws IOException {
-        Path folder = site.folder();
+        Path folder = workspace.folder();
         write(folder.resolve("a"), 900);
         write(folder.resolve("b"), 100);
         Map<String, String> three = Map.of("simulate.hosts", "3");
-        site.keep(AgentProcess.start(cluster, folder, "desk", "desks", three));
-        site.keep(AgentProcess.start(cluster, folder, "app", "apps", three));
+        workspace.keep(AgentProcess.start(cluster, folder, "desk", "desks", three));
+        workspace.keep(AgentProcess.start(cluster, folder, "app", "apps", three));
         for (String name : List.of("a", "b")) {
             Map<String, String> reading =
                     Map.of("counters.program", "['cat', '" + folder.resolve(name) + "']", "counters.interval", "1s");
-            site.keep(AgentProcess.start(cluster, folder, "lab-" + name, "lab", reading));
+            workspace.keep(AgentProcess.start(cluster, folder, "lab-" + name, "lab", reading));
         }
         return folder;
     }
@@ -225,9 +226,8 @@ class PlacementIT {
                 .setRequestId(Farm.newRequestId());
     }
 
-    /** As many at a time as there are processors: each is a process of its own. */
     private static void usher(TestCluster cluster, ServerProcess asked, List<String> commands) {
-        commands.parallelStream().forEach(words -> {
+        commands.forEach(words -> {
             CommandResult result = cluster.run(asked, words.split(" "));
             assertThat(result.status()).as(words + ": " + result.output()).isZero();
         });

@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +13,7 @@ import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
-import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
-import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.RecordingClient;
@@ -44,28 +42,25 @@ import org.junit.jupiter.api.Timeout;
 /** People wait for a seat while brokers die. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Stories
-class QueueIT {
+class QueueStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int WAITING = 6;
 
-    private final Workspace site;
+    private final LoopbackSite site;
 
-    QueueIT(Workspace site) {
+    QueueStories(LoopbackSite site) {
         this.site = site;
     }
 
     @Test
     void keepsEverybodysPlaceWhenThePrimaryIsKilled() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         RecordingClient administrator = run.client();
-        Farm.setUp(administrator, Pool.newBuilder());
-        HostFleet fleet = run.hosts(new HostFleet.Shape(1, Farm.POOL, 2));
-        Waiting.until(
-                "the host",
-                LIMIT,
-                () -> Farm.hostsUp(administrator) == fleet.hosts().size());
+        site.publish(Pool.newBuilder());
+        HostFleet fleet = run.hosts(site.shape(1, 2));
+        Waiting.until("the host", LIMIT, () -> site.hostsUp() == fleet.hosts().size());
         assign(administrator, "early-1");
         assign(administrator, "early-2");
         List<QueueEntry> places = IntStream.range(0, WAITING)
@@ -94,8 +89,7 @@ class QueueIT {
         assertThat(revision(second)).isGreaterThanOrEqualTo(revision(first));
         assertThat(waiting(administrator)).isEmpty();
         next.start();
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
+        site.assertHistoryIsCorrect();
     }
 
     /** As a client should: it goes on with another broker when one breaks off. */
@@ -150,11 +144,13 @@ class QueueIT {
                 .getQueueEntry();
     }
 
-    private static void seats(RecordingClient client, int seats) {
+    private void seats(RecordingClient client, int seats) {
         Farm.must(client.call(
                 HostServiceGrpc.getUpdateHostMethod(),
                 UpdateHostRequest.newBuilder()
-                        .setHost(Host.newBuilder().setName("hosts/h01").setMaxSessions(seats))
+                        .setHost(Host.newBuilder()
+                                .setName(site.hosts().get(0).getName())
+                                .setMaxSessions(seats))
                         .setUpdateMask(FieldMask.newBuilder().addPaths("max_sessions"))
                         .setRequestId(Farm.newRequestId())
                         .build(),

@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,16 +9,12 @@ import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
-import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
-import io.usher.it.traffic.HostFleet;
 import io.usher.proto.v1.Pool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,27 +23,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The primary is killed when somebody has just been told, before it can write that down. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-class NotificationIT {
+class NotificationStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Workspace site;
-
-    @TempDir
-    private Path directory;
+    private final LoopbackSite site;
 
     private final List<String> ids = new CopyOnWriteArrayList<>();
     private final AtomicReference<Runnable> uponTheFirst = new AtomicReference<>(() -> {});
     private final HttpServer receiver;
 
-    NotificationIT(Workspace site) throws IOException {
+    NotificationStories(LoopbackSite site) throws IOException {
         this.site = site;
-        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), site.webhookPort()), 0);
         receiver.createContext("/", this::take);
         receiver.start();
     }
@@ -65,20 +57,29 @@ class NotificationIT {
     }
 
     @Test
-    void isRaisedOnceAndToldAgainUnderTheSameId() throws IOException {
-        Path webhook = Files.writeString(
-                directory.resolve("webhook"),
-                "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook\n");
-        TestCluster cluster =
-                site.start(TestCluster.aCluster().withBrokers(3).with("notifications.webhook", webhook.toString()));
-        CheckedRun run = site.record(cluster);
-        Farm.setUp(run.client(), Pool.newBuilder());
-        run.hosts(new HostFleet.Shape(1, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(run.client()) == 1);
+    void isRaisedOnceAndToldAgainUnderTheSameId() {
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
+        site.publish(Pool.newBuilder());
+        run.hosts(site.shape(1, 10));
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 1);
         uponTheFirst.set(cluster::killPrimary);
 
         ServerProcess asked = cluster.awaitPrimary();
-        done(cluster, asked, "notification", "set", "busy", "--when", "sessions", "--above", "0", "--for", "0s");
+        done(
+                cluster,
+                asked,
+                "notification",
+                "set",
+                "busy",
+                "--pool",
+                site.pool(),
+                "--when",
+                "sessions",
+                "--above",
+                "0",
+                "--for",
+                "0s");
         done(cluster, asked, "assign", "--user", "alice", Farm.DESKTOP);
 
         Waiting.until("the next primary to tell it, too", LIMIT, () -> ids.size() == 2);

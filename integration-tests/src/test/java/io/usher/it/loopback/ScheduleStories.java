@@ -1,4 +1,4 @@
-package io.usher.it;
+package io.usher.it.loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,9 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
-import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
-import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.FleetHost;
 import io.usher.it.traffic.HostFleet;
@@ -26,9 +24,7 @@ import io.usher.proto.v1.CreateScheduleRequest;
 import io.usher.proto.v1.GetScheduleRequest;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.Host;
-import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListActionsRequest;
-import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.RequestActionsRequest;
@@ -45,21 +41,24 @@ import org.junit.jupiter.api.Timeout;
 /** The primary is killed in the second in which hosts are to be told something. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Stories
-class ScheduleIT {
+class ScheduleStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int STEPS = 4;
 
-    private final Workspace site;
+    private final LoopbackSite site;
+    private final List<String> earlierActions;
 
-    ScheduleIT(Workspace site) {
+    ScheduleStories(LoopbackSite site) {
         this.site = site;
+        this.earlierActions =
+                allActions(site.run().client()).stream().map(Action::getName).toList();
     }
 
     @Test
     void doesEachStepOnceThoughThePrimaryDiesInTheSameSecond() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).with("agents.ping-interval", "500ms"));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         RecordingClient client = run.client();
         FleetHost host = hostWithAliceOn(run);
         long start = System.currentTimeMillis() + 6_000;
@@ -87,8 +86,7 @@ class ScheduleIT {
                     && schedule.getBatchNumber() == 0
                     && schedule.getLatestStartTime().equals(schedule.getStartTime());
         });
-        assertThat(ask(client, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
-                        .getHostsList())
+        assertThat(site.hosts())
                 .extracting(Host::getLogonControl)
                 .containsExactly(LogonControl.LOGON_CONTROL_DRAIN, LogonControl.LOGON_CONTROL_DRAIN);
         Waiting.until("alice to be logged off", LIMIT, () -> host.users().isEmpty());
@@ -100,13 +98,13 @@ class ScheduleIT {
                 .as("each asked for once")
                 .containsExactly(Action.Kind.KIND_MESSAGE, Action.Kind.KIND_MESSAGE, Action.Kind.KIND_LOG_OFF);
         cluster.start();
-        requireNoViolation(run);
+        site.assertHistoryIsCorrect();
     }
 
     @Test
     void tellsTheHostThoughThePrimaryDiesRightAfterItTookTheRequest() {
-        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).with("agents.ping-interval", "500ms"));
-        CheckedRun run = site.record(cluster);
+        TestCluster cluster = site.cluster();
+        CheckedRun run = site.run();
         RecordingClient client = run.client();
         FleetHost host = hostWithAliceOn(run);
 
@@ -131,17 +129,12 @@ class ScheduleIT {
                 LIMIT,
                 () -> actions(client).stream().allMatch(action -> action.getState() == Action.State.STATE_DONE));
         cluster.start();
-        requireNoViolation(run);
+        site.assertHistoryIsCorrect();
     }
 
-    private void requireNoViolation(CheckedRun run) {
-        Result result = run.finish();
-        assertThat(result.violations()).as(site.about(result)).isEmpty();
-    }
-
-    private static Schedule plan(long start) {
+    private Schedule plan(long start) {
         return Schedule.newBuilder()
-                .setPool("pools/" + Farm.POOL)
+                .setPool("pools/" + site.pool())
                 .setStartTime(Timestamps.fromMillis(start))
                 .setBatchSize(1)
                 .addSteps(step(-1, Schedule.Action.ACTION_MESSAGE).setText("in a moment"))
@@ -159,32 +152,34 @@ class ScheduleIT {
                 .setAction(action);
     }
 
-    private static RequestActionsRequest request(Action.Kind kind, String text) {
+    private RequestActionsRequest request(Action.Kind kind, String text) {
         return RequestActionsRequest.newBuilder()
                 .setKind(kind)
-                .setUser("alice")
+                .setUser("alice-" + site.pool())
                 .setText(text)
                 .setRequestId(Farm.newRequestId())
                 .build();
     }
 
-    private static FleetHost hostWithAliceOn(CheckedRun run) {
+    private FleetHost hostWithAliceOn(CheckedRun run) {
         RecordingClient client = run.client();
-        Farm.setUp(client, Pool.newBuilder());
-        HostFleet fleet = run.hosts(new HostFleet.Shape(2, Farm.POOL, 10));
-        Waiting.until("hosts", LIMIT, () -> Farm.hostsUp(client) == 2);
+        site.publish(Pool.newBuilder());
+        HostFleet fleet = run.hosts(site.shape(2, 10));
+        Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         Assignment assignment = ask(
                         client,
                         SessionServiceGrpc.getAssignSessionMethod(),
                         AssignSessionRequest.newBuilder()
-                                .setUser("alice")
+                                .setUser("alice-" + site.pool())
                                 .setResource("resources/" + Farm.DESKTOP)
                                 .setClientAddress("127.0.0.1")
                                 .setRequestId(Farm.newRequestId())
                                 .build())
                 .getAssignment();
         FleetHost host = fleet.host(assignment.getHost());
-        assertThat(host.arrive("alice", assignment).toCompletableFuture().join())
+        assertThat(host.arrive("alice-" + site.pool(), assignment)
+                        .toCompletableFuture()
+                        .join())
                 .isInstanceOf(Entry.Granted.class);
         Waiting.until("alice at work", LIMIT, () -> {
             Session session = ask(
@@ -200,7 +195,13 @@ class ScheduleIT {
         return host;
     }
 
-    private static List<Action> actions(RecordingClient client) {
+    private List<Action> actions(RecordingClient client) {
+        return allActions(client).stream()
+                .filter(action -> !earlierActions.contains(action.getName()))
+                .toList();
+    }
+
+    private static List<Action> allActions(RecordingClient client) {
         return ask(client, ActionServiceGrpc.getListActionsMethod(), ListActionsRequest.getDefaultInstance())
                 .getActionsList();
     }
