@@ -127,11 +127,8 @@
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- Test processes at a time in one module: one for each core. With more, tests fail on timeouts. -->
     <test.forks>1C</test.forks>
-    <!-- JUnit tags, which integration-tests/README.md lists. The profiles below choose others. -->
-    <test.groups/>
-    <test.integration.groups>${test.groups}</test.integration.groups>
-    <test.alone.groups>alone</test.alone.groups>
-    <test.excluded.groups>desktops,upgrade</test.excluded.groups>
+    <!-- JUnit tags, which integration-tests/README.md lists. scripts/test sets them for each tier. -->
+    <test.excluded.groups>desktops,upgrade,release,benchmark</test.excluded.groups>
   </properties>
 
   <dependencyManagement>
@@ -562,6 +559,7 @@
           <configuration>
             <jvm>${test.jvm}</jvm>
             <trimStackTrace>false</trimStackTrace>
+            <excludedGroups>${test.excluded.groups}</excludedGroups>
             <!-- What hangs for good is a failure, and no reason to wait for ever. -->
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           </configuration>
@@ -573,8 +571,7 @@
                 <goal>integration-test</goal>
               </goals>
               <configuration>
-                <groups>${test.integration.groups}</groups>
-                <excludedGroups>${test.excluded.groups},alone</excludedGroups>
+                <excludedGroups>${test.excluded.groups},alone,desktops</excludedGroups>
                 <forkCount>${test.forks}</forkCount>
                 <reuseForks>true</reuseForks>
                 <!-- The longest classes are not the last ones, in whatever order the file system lists them. -->
@@ -588,8 +585,21 @@
                 <goal>integration-test</goal>
               </goals>
               <configuration>
-                <groups>${test.alone.groups}</groups>
-                <excludedGroups>${test.excluded.groups}</excludedGroups>
+                <groups>alone</groups>
+                <reportsDirectory>${project.build.directory}/failsafe-reports-alone</reportsDirectory>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- Each lab has its own namespaces, and its stories wait for much of their time. -->
+              <id>desktops</id>
+              <goals>
+                <goal>integration-test</goal>
+              </goals>
+              <configuration>
+                <groups>desktops</groups>
+                <forkCount>2</forkCount>
+                <runOrder>alphabetical</runOrder>
+                <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>
               </configuration>
             </execution>
             <execution>
@@ -626,7 +636,6 @@
             <reuseForks>true</reuseForks>
             <runOrder>reversealphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
-            <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups},native-sockets</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -738,29 +747,6 @@
       </build>
     </profile>
     <profile>
-      <!-- -Psmoke: the tests of scripts/test. No slow unit test, fewer random histories, one integration test. -->
-      <id>smoke</id>
-      <properties>
-        <test.integration.groups>smoke</test.integration.groups>
-        <test.alone.groups>smoke &amp; alone</test.alone.groups>
-        <test.excluded.groups>desktops,upgrade,slow</test.excluded.groups>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <usher.histories>2</usher.histories>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
       <!--
         Brokers, agents and gateways use native sockets; commands and unit tests use those of the JDK. So the tests of
         listeners and connections run once more, with native sockets. Not with -Dtest=….
@@ -830,124 +816,19 @@
                   </goals>
                   <configuration>
                     <jvm>${test.newer.jvm}</jvm>
-                    <!-- Tests tagged "any-jdk" are long, and read only models, sources or class files. -->
-                    <excludedGroups>${test.excluded.groups},native-sockets,any-jdk</excludedGroups>
-                    <!--
-                      What a newer JDK may change: TLS and keys, sockets and native memory, HTTP, processes, files,
-                      reflection, texts, numbers and times as people read them, and a site of real brokers. The rest
-                      computes the same from the same class files.
-                    -->
+                    <!-- What differs between JDKs: TLS, sockets, digests, the texts of errors, and one real site. -->
                     <includes>
-                      <include>io/usher/client/**/*Test.java</include>
-                      <include>io/usher/core/model/**/*Test.java</include>
-                      <include>io/usher/core/replay/*Test.java</include>
+                      <include>io/usher/core/replay/DigestAcrossJvmsTest.java</include>
                       <include>io/usher/core/state/encoding/*Test.java</include>
-                      <include>io/usher/core/transcript/*Test.java</include>
-                      <include>io/usher/it/**/*Test.java</include>
-                      <include>io/usher/node/**/config/*Test.java</include>
-                      <include>io/usher/node/**/process/*Test.java</include>
-                      <include>io/usher/node/agent/load/*Test.java</include>
-                      <include>io/usher/node/agent/session/*Test.java</include>
-                      <include>io/usher/node/api/server/*Test.java</include>
-                      <include>io/usher/node/cli/**/*Test.java</include>
-                      <include>io/usher/node/command/**/*Test.java</include>
-                      <include>io/usher/node/files/*Test.java</include>
-                      <include>io/usher/node/gateway/**/*Test.java</include>
-                      <include>io/usher/node/http/**/*Test.java</include>
-                      <include>io/usher/node/notice/*Test.java</include>
-                      <include>io/usher/node/oidc/*Test.java</include>
-                      <include>io/usher/node/packaging/*Test.java</include>
-                      <include>io/usher/node/rdp/**/*Test.java</include>
-                      <include>io/usher/node/replication/storage/*Test.java</include>
-                      <include>io/usher/node/telemetry/*Test.java</include>
-                      <include>io/usher/node/ticket/*Test.java</include>
                       <include>io/usher/node/tls/*Test.java</include>
-                      <include>io/usher/node/web/**/*Test.java</include>
                       <include>io/usher/node/wire/**/*Test.java</include>
                       <include>io/usher/node/**/BrokerNodeTest.java</include>
-                      <include>io/usher/node/**/CertificateRotationTest.java</include>
-                      <include>io/usher/node/**/GroupTest.java</include>
-                      <include>io/usher/node/**/RecurrenceTest.java</include>
+                      <include>io/usher/node/**/CommandTranscriptTest.java</include>
+                      <include>io/usher/node/**/LocalSocketTest.java</include>
+                      <include>io/usher/node/**/PeerStatusesTest.java</include>
                       <include>io/usher/node/**/TlsGroupTest.java</include>
-                      <include>io/usher/node/**/TokenDoorTest.java</include>
                     </includes>
                     <reportsDirectory>${project.build.directory}/surefire-reports-newer-jdk</reportsDirectory>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- -Pupgrade: only the tests that also run earlier releases; scripts/upgrade-test builds those. -->
-      <id>upgrade</id>
-      <properties>
-        <test.groups>upgrade</test.groups>
-        <test.alone.groups>upgrade &amp; alone</test.alone.groups>
-        <test.excluded.groups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- -Pdesktops: only the tests that start real desktops. -->
-      <id>desktops</id>
-      <properties>
-        <test.groups>desktops</test.groups>
-        <test.alone.groups>desktops &amp; alone</test.alone.groups>
-        <test.excluded.groups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- -Pwith-upgrade: the tests tagged "upgrade" after all others, in the same build. -->
-      <id>with-upgrade</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>upgrade</id>
-                  <goals>
-                    <goal>integration-test</goal>
-                  </goals>
-                  <configuration>
-                    <groups>upgrade</groups>
-                    <forkCount>1</forkCount>
-                    <runOrder>alphabetical</runOrder>
-                    <reportsDirectory>${project.build.directory}/failsafe-reports-upgrade</reportsDirectory>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!--
-        -Pwith-desktops: the same for those tagged "desktops". Each lab has its own namespaces, and its story waits
-        for much of its time, so two run at once. Only FirstDesktopIT uses cgroups, whose names all labs would share.
-      -->
-      <id>with-desktops</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>desktops</id>
-                  <goals>
-                    <goal>integration-test</goal>
-                  </goals>
-                  <configuration>
-                    <groups>desktops</groups>
-                    <excludedGroups>benchmark</excludedGroups>
-                    <forkCount>2</forkCount>
-                    <runOrder>alphabetical</runOrder>
-                    <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>
                   </configuration>
                 </execution>
               </executions>

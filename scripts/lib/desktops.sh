@@ -11,12 +11,12 @@ DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)
 # What only the tests need: two more servers, and for lab machines that boot and install the package, its dependencies.
 DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser packaged-jre curl findmnt setpriv)
-# The desktop of the README's ten commands.
-DESKTOP_TEST_TOOLS+=(xfce4-session xfwm4 xfdesktop xfce4-panel dbus-launch)
 # For files in a tab, and the second browser.
 DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
 # The machines that power drivers switch on and off, and the way to them.
 DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd virsh qemu-system-x86_64 qemu-img sshd)
+# For scripts/lab-root.
+DESKTOP_TEST_TOOLS+=(debootstrap eatmydata)
 
 # Namespaces need root, and a container may forbid them even to root.
 can_run_desktops() {

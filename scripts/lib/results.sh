@@ -48,17 +48,16 @@ is_unsupported() {
   [[ "$1" == *"$UNSUPPORTED"* ]]
 }
 
-# The integration test classes with a tag.
-classes_tagged() {
-  grep -rlF "@Tag(\"$1\")" integration-tests/src/test/java | sed 's,.*/,,; s,\.java$,,' | sort
-}
-
-# The classes with the tag "desktops" or "upgrade" that left no report, and so did not run.
-classes_without_report() {
-  local class
-  for class in $(classes_tagged "$1"); do
-    compgen -G "integration-tests/target/failsafe-reports-$1/TEST-*.$class.xml" >/dev/null || echo "$class"
-  done
+# Prints the integration test classes that have tests but are in no report, such as stories that no suite selects.
+# Usage: classes_not_run EXCLUDED-TAGS
+classes_not_run() {
+  local file class
+  while read -r file; do
+    class="$(basename "$file" .java)"
+    grep -qE "^@Tag\(\"(${1//,/|})\"\)" "$file" ||
+      grep -qsE "<testcase .*classname=\"[a-z.]*$class\"" integration-tests/target/failsafe-reports*/TEST-*.xml ||
+      echo "$class"
+  done < <(grep -rlE --include='*IT.java' --include='*Stories.java' '@(Parameterized)?Test\b' integration-tests/src/test)
 }
 
 # Prints how many tests passed, failed and were skipped, from a log of Python's unittest.
@@ -75,8 +74,8 @@ python_counts() {
 # added to Maven's, for what it does not count, or counts differently.
 closing_lines() {
   local counts='^\[[A-Z]+\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$'
-  local failure='^\[ERROR\]   [A-Za-z0-9]+(Test|IT)\b'
-  grep -E "$failure|$counts|^\[[A-Z]+\] Total time:" "$1" | cut -c 1-300 || true
+  local failure='^\[ERROR\]   [A-Za-z0-9]+(Test|IT|Stories)\b'
+  grep -E "$failure|$counts" "$1" | cut -c 1-300 || true
   { grep -E "$counts" "$1" || true; } | tr -d ',' | awk -v passed="$2" -v failed="$3" -v skipped="$4" '
     { passed += $4 - $6 - $8 - $10; failed += $6 + $8; skipped += $10 }
     END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }'

@@ -64,8 +64,6 @@ package_of() {
     freerdp-shadow-cli) newest_choice freerdp2-shadow-x11 freerdp3-shadow-x11 ;;
     Xvnc) echo tigervnc-standalone-server ;;
     dbus-daemon) echo dbus ;;
-    dbus-launch) echo dbus-x11 ;;
-    xfdesktop) echo xfdesktop4 ;;
     packaged-jre) echo default-jre-headless ;;
     xsetroot) echo x11-xserver-utils ;;
     xmessage | xprop) echo x11-utils ;;
@@ -146,7 +144,7 @@ has_tool() {
     xfreerdp) command -v xfreerdp >/dev/null || command -v xfreerdp3 >/dev/null ;; # That of freerdp3-x11.
     xorgxrdp) [[ -e /usr/lib/xorg/modules/libxorgxrdp.so ]] ;;
     freerdp-shadow-cli) command -v freerdp-shadow-cli >/dev/null || command -v freerdp-shadow-cli3 >/dev/null ;;
-    python3) [[ -x /usr/bin/python3 ]] ;; # Users of the lab cannot reach one in the caller's home.
+    python3 | flake8 | mypy) [[ -x "/usr/bin/$1" ]] ;; # Users of the lab cannot reach one in the caller's home.
     fonts-dejavu-core) [[ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ]] ;;
     systemd) [[ -x /lib/systemd/systemd ]] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null ;;
