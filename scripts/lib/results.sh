@@ -57,7 +57,7 @@ classes_not_run() {
     grep -qE "^@Tag\(\"(${1//,/|})\"\)" "$file" ||
       grep -qsE "<testcase .*classname=\"[a-z.]*$class\"" integration-tests/target/failsafe-reports*/TEST-*.xml ||
       echo "$class"
-  done < <(grep -rlE --include='*IT.java' --include='*Stories.java' '@(Parameterized)?Test\b' integration-tests/src/test)
+  done < <(grep -rlE --include='*'{IT,Stories}.java '@(Parameterized)?Test\b' integration-tests/src/test)
 }
 
 # Prints how many tests passed, failed and were skipped, from a log of Python's unittest.
