@@ -8,7 +8,7 @@ const [portal, user, password] = process.argv.slice(2);
 await withPage(async (page) => {
   const crashes = await watchCrashes(page);
   await signIn(page, portal, user, password);
-  await open(page, "editor");
+  await open(page, "Mousepad");
   const editor = await awaitWindow(user, "Mousepad");
   let picture = await awaitMatch(page, user);
 
