@@ -27,7 +27,7 @@ copy_to_log() {
 
 # Two modules at a time, because javac uses one core.
 build() {
-  maven --threads 2 "$@" install -DskipTests
+  maven --threads 2 "$@" install -DskipTests -DskipITs
 }
 
 # Runs Surefire goals on two groups of modules that take about the same time.
