@@ -124,9 +124,9 @@ become_server() {
   mount_own_root "$root"
   prepare_systemd "$root"
   ip link set lo up
-  # The server ends with this pipe, too.
+  # The server ends with this pipe, too, even if a signal has ended the test's whole process group.
   exec 3<&0
-  (cat <&3 >/dev/null || true; kill -KILL -1; exec systemctl poweroff --force --force) &
+  (trap '' HUP TERM; cat <&3 >/dev/null || true; kill -KILL -1; exec systemctl poweroff --force --force) &
   cd "$root"
   mkdir -p mnt/before
   exec unshare --cgroup -- bash -c '
