@@ -64,8 +64,8 @@ public final class AccessStream {
                 && refused.details().containsValue("still copying its access record");
     }
 
-    /** Checks that the stream has each ticket of a log as one launch, as far as it was read. */
-    public void assertHasEachLaunchOf(CommittedLog log) {
+    /** Checks that the stream has each ticket of a log after a revision as one launch, as far as it was read. */
+    public void assertHasEachLaunchOf(CommittedLog log, long after) {
         Broker core = Broker.empty();
         List<String> tickets = new ArrayList<>();
         for (CommittedCommand entry : log.commands()) {
@@ -73,12 +73,14 @@ public final class AccessStream {
                     new CommandContext(entry.position(), entry.stamped(), entry.request(), entry.origin());
             if (entry.position().index() <= Long.parseLong(position)
                     && core.apply(context, entry.command()).reply() instanceof Answer.Granted granted
+                    && entry.position().index() > after
                     && granted.fence().position().equals(entry.position())) {
                 tickets.add(entry.position() + " " + granted.user() + " hosts/" + granted.host());
             }
         }
         assertThat(events.stream()
                         .filter(event -> event.getKind() == AccessEvent.Kind.KIND_LAUNCH)
+                        .filter(event -> Long.parseLong(event.getPosition().replaceFirst("-.*", "")) > after)
                         .map(event -> event.getPosition().replaceFirst("-\\d+$", "") + " " + event.getUser() + " "
                                 + event.getHost()))
                 .as("launches in the access record")

@@ -43,6 +43,7 @@ class FailoverStories {
     void keepsEveryPromiseWhenPrimaryAndSecondariesAreKilled() {
         TestCluster cluster = site.cluster();
         CheckedRun run = site.run();
+        long start = cluster.awaitEqualDigests();
         Watcher watcher = watcherOfAWorkingSite(run);
         Workload people = work(run);
         AccessStream siem = new AccessStream(workspace.keep(cluster.client()));
@@ -69,7 +70,7 @@ class FailoverStories {
         }
 
         Result result = site.assertHistoryIsCorrect();
-        siem.assertHasEachLaunchOf(result.log());
+        siem.assertHasEachLaunchOf(result.log(), start);
 
         assertThat(result.coverage().answered("AssignSession")).isGreaterThan(100);
         assertThat(site.elections()).isGreaterThanOrEqualTo(2);

@@ -1,4 +1,4 @@
-package io.usher.it.loopback;
+package io.usher.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,22 +26,22 @@ import org.junit.jupiter.api.Timeout;
 /** What administrators set on brokers decides who leads after the primary was killed, and who serves. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-class PreferenceStories {
+class PreferenceIT {
 
     /** Includes the start of a broker on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final LoopbackSite site;
-    private final Workspace workspace;
+    private final Workspace site;
 
-    PreferenceStories(LoopbackSite site, Workspace workspace) {
+    PreferenceIT(Workspace site) {
         this.site = site;
-        this.workspace = workspace;
     }
 
+    // TODO(#54): share the loopback site. A preferred broker gets the leadership before it has applied its log, so
+    // calls time out if that log is long.
     @Test
     void theHighestPriorityLeadsNextAndAgainWhenItIsBackAndADisabledBrokerNeitherLeadsNorServes() {
-        TestCluster cluster = site.cluster();
+        TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         cluster.awaitEqualDigests();
         ServerProcess first = cluster.awaitPrimary();
         // Without a priority the one before it would stand first.
@@ -62,7 +62,7 @@ class PreferenceStories {
 
         // It comes back, and takes the lead: at once so soon after an election, and otherwise once it has been steady.
         run(cluster, first, "broker", "update", preferred.id(), "--failback-after", "3s");
-        SteadyCalls people = workspace.keep(new SteadyCalls(cluster.client(), List.of(first.endpoint())));
+        SteadyCalls people = site.keep(new SteadyCalls(cluster.client(), List.of(first.endpoint())));
         preferred.start();
         Waiting.until("the lead to come back", TIMEOUT, () -> cluster.awaitPrimary() == preferred);
         people.close();
@@ -71,7 +71,6 @@ class PreferenceStories {
 
         run(cluster, other, "broker", "enable", other.id());
         Waiting.until("clients to be served", TIMEOUT, () -> "POOL_NOT_FOUND".equals(asked(cluster, other)));
-        run(cluster, first, "broker", "update", preferred.id(), "--priority", "0", "--failback-after", "0s");
     }
 
     /** Brokers tell the site about themselves within a second after they began. */
@@ -96,7 +95,7 @@ class PreferenceStories {
             return Optional.ofNullable(StatusProto.fromThrowable(e)).stream()
                     .flatMap(status -> status.getDetailsList().stream())
                     .filter(detail -> detail.is(ErrorInfo.class))
-                    .map(PreferenceStories::reason)
+                    .map(PreferenceIT::reason)
                     .findFirst()
                     .orElse("");
         }
