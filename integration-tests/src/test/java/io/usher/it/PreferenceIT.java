@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What administrators set on brokers decides who leads after the primary was killed, and who serves. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
+@Tag("alone")
 class PreferenceIT {
 
     /** Includes the start of a broker on a busy machine. */

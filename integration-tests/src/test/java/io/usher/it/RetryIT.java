@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -121,6 +122,7 @@ class RetryIT {
     }
 
     @Test
+    @Tag("release")
     void findsEverythingAgainWhenAllBrokersWereKilledAtOnce() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         CheckedRun run = site.record(cluster);

@@ -36,6 +36,7 @@ class ApplicationStories {
     }
 
     @Test
+    @Tag("release")
     void reconnectingTabStartsNothing() throws IOException {
         lab.playApplicationStory("reconnects");
     }
@@ -61,6 +62,7 @@ class ApplicationStories {
     }
 
     @Test
+    @Tag("release")
     void sessionsOfOneUserNeverShareAnXServer() throws IOException {
         lab.playApplicationStory("severalSessions");
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +108,7 @@ class SecurityIT {
 
     @Test
     @Order(990)
+    @Tag("release")
     void onlyAnAdministratorMovesAHost() throws Exception {
         new EnrollmentChecks(site).onlyAnAdministratorMovesAHost();
     }
@@ -140,6 +142,7 @@ class SecurityIT {
 
     @Test
     @Order(996)
+    @Tag("release")
     void aHostComesBackAfterRevocation() throws Exception {
         new RejoinChecks(site).aHostComesBackAfterRevocation();
     }
