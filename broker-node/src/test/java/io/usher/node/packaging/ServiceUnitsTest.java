@@ -33,5 +33,7 @@ class ServiceUnitsTest {
                 .contains("User=usher-gateway", "Group=usher-gateway")
                 .anyMatch(
                         line -> line.startsWith("InaccessiblePaths=-/var/lib/usher -/var/lib/usher-tls -/run/usher "));
+        assertThat(Files.readAllLines(Path.of("src/main/package/systemd/usher-broker.service")))
+                .contains("RuntimeDirectoryPreserve=yes");
     }
 }
