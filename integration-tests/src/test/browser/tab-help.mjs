@@ -10,6 +10,8 @@ const [portal, user, password] = process.argv.slice(2);
 const KEYS = {
   ArrowLeft: "Left", ArrowUp: "Up", ArrowRight: "Right", ArrowDown: "Down", Home: "Home", End: "End", PageUp: "Prior",
   PageDown: "Next", Delete: "Delete", Pause: "Pause", KeyY: "z", "AltRight+KeyQ": "ISO_Level3_Shift at",
+  // With sticky keys this would be a capital.
+  ShiftLeft: "Shift_L", KeyA: "a",
   Escape: "Escape"
 };
 
