@@ -95,7 +95,8 @@ final class NlaHosts implements AutoCloseable {
     private void startFreeRdp(String display, int port, String... options) throws IOException {
         Path home = Files.createDirectory(folder.resolve("freerdp-" + port));
         List<String> command = new ArrayList<>(List.of("env", "DISPLAY=" + display, "HOME=" + home));
-        command.addAll(List.of(ServerPrograms.find("freerdp-shadow-cli"), "/bind-address:127.0.0.1", "/port:" + port));
+        command.add(ServerPrograms.find("freerdp-shadow-cli", "freerdp-shadow-cli3"));
+        command.addAll(List.of("/bind-address:127.0.0.1", "/port:" + port));
         command.addAll(List.of(options));
         processes.add(ServerPrograms.listening(command, port, home.resolve("log")));
     }

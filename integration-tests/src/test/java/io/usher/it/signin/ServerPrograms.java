@@ -20,14 +20,14 @@ final class ServerPrograms {
 
     private ServerPrograms() {}
 
-    /** Returns the path of a program, or skips the test. Only root has /usr/sbin on the PATH. */
-    static String find(String name) {
+    /** Returns the path of a program by any of its names, or skips the test. Only root has /usr/sbin on the PATH. */
+    static String find(String... names) {
         return Stream.concat(Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
-                .map(folder -> Path.of(folder, name))
+                .flatMap(folder -> Stream.of(names).map(name -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()
-                .orElseGet(() -> abort("this test needs " + name + "; scripts/test --full installs it"));
+                .orElseGet(() -> abort("this test needs " + names[0] + "; scripts/test --full installs it"));
     }
 
     /** Starts a server, and waits until it listens at a port on loopback. */
