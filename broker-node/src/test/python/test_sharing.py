@@ -1,5 +1,6 @@
 """The share-screen script on a virtual X server, with the test in the roles of the agent and the helper's client."""
 
+import contextlib
 import hashlib
 import re
 import socket
@@ -91,7 +92,9 @@ class ShareScreenTest(SharingTest):
     def test_a_client_that_could_ask_for_control_is_refused(self):
         client = self.connect()
         client.sendall(connect_initial(b"encomsp"))
-        self.assertEqual(b"", client.recv(1))
+        # With Debian 13's Python and OpenSSL, reading from the closed connection can fail instead.
+        with contextlib.suppress(BrokenPipeError):
+            self.assertEqual(b"", client.recv(1))
         self.assertEqual(0, self.sharing.wait(TIMEOUT))
 
     def test_closing_the_question_declines(self):
