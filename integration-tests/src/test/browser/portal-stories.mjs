@@ -172,6 +172,7 @@ async function disconnects(browser) {
   await step("an administrator disconnects her; the page waits for her word", async () => {
     await usher("session", "disconnect", (await sessionsOf("alice"))[0].name.replace("sessions/", ""));
     await page.getByText("You were disconnected").waitFor();
+    await until("the host has reported it", async () => (await sessionsOf("alice"))[0].state === "STATE_DISCONNECTED");
     await page.getByRole("button", { name: "Reconnect" }).click();
     await assertSameDesktop(page, shell);
   });

@@ -64,7 +64,15 @@ class PortalStories {
 
     @Test
     void tabSaysWhyItWasDisconnected() throws IOException {
+        int earlier = lab.accessRecordOf(ALICE).size();
+
         lab.playDesktopStory("disconnects");
+
+        assertThat(lab.accessRecordOf(ALICE).stream().skip(earlier))
+                .containsSubsequence(
+                        "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket",
+                        "KIND_DISCONNECT 127.0.0.1 resources/desktop hosts/h1 ",
+                        "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket");
     }
 
     @Test
@@ -106,7 +114,9 @@ class PortalStories {
                         "KIND_LAUNCH 127.0.0.1 resources/desktop hosts/h1 new-session",
                         "KIND_LOGON 127.0.0.1 resources/desktop hosts/h1 password",
                         "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket",
-                        "KIND_DISCONNECT 127.0.0.1 resources/desktop hosts/h1 ",
+                        // There is no disconnect if the tab is back before the host's next report.
+                        "KIND_LAUNCH 127.0.0.1 resources/desktop hosts/h1 existing-session",
+                        "KIND_CONNECT 127.0.0.1 resources/desktop hosts/h1 ticket",
                         "KIND_SESSION_END 127.0.0.1 resources/desktop hosts/h1 gone-from-host");
     }
 
