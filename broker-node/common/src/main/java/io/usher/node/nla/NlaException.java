@@ -37,6 +37,8 @@ public final class NlaException extends Exception {
         return switch (status) {
             case 0xC0000064, 0xC000006A, 0xC000006D, 0x8009030C ->
                 reported(Kind.WRONG_PASSWORD, "a wrong user name or password", status);
+            // FreeRDP 3 sends the last error of an unrelated call, ERROR_MORE_DATA, when it refuses an NTLM response.
+            case 0xC00700EA -> reported(Kind.WRONG_PASSWORD, "that it did not accept the password", status);
             case 0xC0000071, 0xC0000224 -> reported(Kind.PASSWORD_EXPIRED, "that the password has expired", status);
             case 0xC0000234 -> reported(Kind.ACCOUNT_LOCKED, "that the account is locked out", status);
             case 0xC0000072, 0xC0000193 ->

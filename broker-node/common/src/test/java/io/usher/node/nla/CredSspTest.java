@@ -80,6 +80,7 @@ class CredSspTest {
     @CsvSource({
         "0xC000006D, WRONG_PASSWORD",
         "-0x3FFFFF93, WRONG_PASSWORD",
+        "0xC00700EA, WRONG_PASSWORD",
         "0xC0000224, PASSWORD_EXPIRED",
         "0xC0000234, ACCOUNT_LOCKED",
         "0xC000006F, LOGON_DENIED",
