@@ -97,7 +97,7 @@ final class Orders {
                 refusedSessions.add(session, position);
             }
             boolean hasKey = !order.getKey().isEmpty() && !Presence.isOfArrival(order.getKey());
-            if (hasKey && endsSession(order)) {
+            if (hasKey && (endsSession(order) || order.getKind() == Order.Kind.KIND_DISCONNECT)) {
                 presence.closeArrivingClients(AgentResourceNames.session(order.getSession()));
             }
             if (hasKey || order.getKind() == Order.Kind.KIND_REBOOT) {

@@ -106,8 +106,8 @@ final class Presence {
     }
 
     /**
-     * Closes the clients that are on their way to a desktop which has to end. The session host would keep them at an
-     * error or logon window, and the session would last as long as they stay.
+     * Closes the clients that are on their way to a desktop. The session host cannot disconnect them yet. If the
+     * desktop ends, it would keep them at an error or logon window, and the session would last as long as they stay.
      */
     void closeArrivingClients(SessionId session) {
         if (sessionOfKey.containsValue(session) && arrivals.remove(session) != null) {

@@ -11,6 +11,7 @@ import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -213,6 +214,30 @@ class AgentOrdersTest {
     @Test
     void closesTheClientOfAUserWhoIsOnTheWayBackToADesktopThatHasToEnd() {
         String desktop = fixture.sessions.arrive(new UserName("alice"));
+        CompletableFuture<Void> closed = startLogonTo(desktop);
+
+        fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, desktop);
+
+        await().untilAsserted(() ->
+                assertThat(fixture.current().lastInventory().getEntriesList()).isEmpty());
+        assertThat(closed).isCompleted();
+    }
+
+    @Test
+    void disconnectsAClientThatHasNotReachedItsDesktopYet() {
+        String desktop = fixture.sessions.arrive(new UserName("alice"));
+        CompletableFuture<Void> closed = startLogonTo(desktop);
+
+        fixture.order(ConnectResponse.Order.Kind.KIND_DISCONNECT, desktop);
+
+        await().untilAsserted(() -> assertThat(fixture.current().lastInventory().getEntriesList())
+                .extracting(ConnectRequest.InventoryEntry::getState)
+                .containsExactly(ConnectRequest.InventoryEntry.State.STATE_DISCONNECTED));
+        assertThat(closed).isCompleted();
+    }
+
+    /** Returns a future that completes when the agent closes the client. */
+    private CompletableFuture<Void> startLogonTo(String desktop) {
         fixture.sessions.disconnect(desktop);
         fixture.awaitLease();
         fixture.answerRedemptions(FakeBroker.entryFor("alice"));
@@ -222,12 +247,7 @@ class AgentOrdersTest {
                 .extracting(ConnectRequest.InventoryEntry::getKey, ConnectRequest.InventoryEntry::getState)
                 .containsExactly(tuple(desktop, ConnectRequest.InventoryEntry.State.STATE_ARRIVING)));
         assertThat(closed).isNotDone();
-
-        fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, desktop);
-
-        await().untilAsserted(() ->
-                assertThat(fixture.current().lastInventory().getEntriesList()).isEmpty());
-        assertThat(closed).isCompleted();
+        return closed;
     }
 
     private void awaitInventoryAfter(long epoch) {
