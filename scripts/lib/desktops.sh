@@ -14,7 +14,7 @@ DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser
 # For files in a tab, and the second browser.
 DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
 # The machines that power drivers switch on and off, and the way to them.
-DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd virsh qemu-system-x86_64 qemu-img sshd)
+DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd libvirt-daemon-driver-qemu virsh qemu-system-x86_64 qemu-img sshd)
 # For scripts/lab-root.
 DESKTOP_TEST_TOOLS+=(debootstrap eatmydata)
 

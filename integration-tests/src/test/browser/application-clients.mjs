@@ -149,7 +149,7 @@ export class StockClient {
   async connect(...options) {
     const earlier = this.#process;
     // Debian's package of FreeRDP 3 has another program name.
-    const program = ["sh", "-c", 'exec "$(command -v xfreerdp || command -v xfreerdp3)" "$@"', "xfreerdp"];
+    const program = ["sh", "-c", 'exec "$(command -v xfreerdp3 || command -v xfreerdp)" "$@"', "xfreerdp"];
     this.#process = start([...site.clientScreen, ...program, ...options, `/p:${this.user.password}`, "/cert:ignore",
       `/size:${this.#size.width}x${this.#size.height}`, "/window-position:0x0"
     ], join(site.clientHome, `client-${this.user.name}.out`));

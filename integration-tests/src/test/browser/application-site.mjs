@@ -27,14 +27,26 @@ async function endSessions(client) {
   await awaitNoSession(client);
 }
 
-// xrdp 0.9.21 cannot refuse an alternate shell, so the agent ends the session that it has started.
-export async function refuseCommandOfClient(client) {
-  await client.open("Calculator", "/shell:xterm");
+async function expectShellIgnored(client) {
+  const screen = await awaitScreen(client);
+  await awaitRunning(client, "calc");
+  assert.deepEqual(await screen.matching(TERMINAL), []);
+  await endSessions(client);
+}
+
+async function expectSessionEnded(client) {
   const [{ name }] = await sessionsOf(client);
   await client.awaitEnd();
   await awaitNoSession(client);
   const { session } = await call("SessionService/GetSession", { name });
   assert.equal(session.launchFailure.resource, "resources/calc");
+}
+
+// xrdp 0.9.21 cannot refuse an alternate shell, so the agent ends the session that it has started.
+export async function refuseCommandOfClient(client) {
+  const xrdpRefuses = readFileSync("/etc/xrdp/sesman.ini", "utf8").includes("AllowAlternateShell");
+  await client.open("Calculator", "/shell:xterm");
+  await (xrdpRefuses ? expectShellIgnored(client) : expectSessionEnded(client));
 
   await client.open("Text editor");
   const screen = await awaitScreen(client);

@@ -116,6 +116,12 @@ public final class DesktopHost implements AutoCloseable {
         return machine.run("ss", "-H", "-x", "state", "established").contains("/xrdp_display_");
     }
 
+    /** The same for Xvnc on xrdp's first display. */
+    boolean hasVncClient() {
+        return !machine.run("ss", "-H", "-t", "state", "established", "sport = :5910")
+                .isBlank();
+    }
+
     /** Whether a window with a message is open on the user's desktop. */
     boolean showsMessageTo(LabUser user) {
         return Stream.of("gxmessage", "zenity", "xmessage")

@@ -189,7 +189,7 @@ public final class DesktopLab implements AutoCloseable {
                 "sh",
                 "-c",
                 // Debian's package of FreeRDP 3 has another program name.
-                "exec \"$(command -v xfreerdp || command -v xfreerdp3)\" \"$@\"",
+                "exec \"$(command -v xfreerdp3 || command -v xfreerdp)\" \"$@\"",
                 "xfreerdp"));
         command.addAll(target);
         command.addAll(List.of(

@@ -82,6 +82,14 @@ final class HostFiles {
     /** Leaves xrdp to start the desktop itself, as on a host that joined before there was a session helper. */
     void removeSessionHelper() {
         set("sesman.ini", "DefaultWindowManager", "/etc/xrdp/startwm.sh");
+        // Applications then need the alternate shell, which is off by default on Debian 13.
+        Path ini = etc("xrdp").resolve("sesman.ini");
+        try {
+            Files.writeString(
+                    ini, Files.readString(ini).replace("[Security]\n", "[Security]\nAllowAlternateShell=true\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot change " + ini, e);
+        }
     }
 
     Path directory() {

@@ -70,6 +70,7 @@ class FullHostStories {
                 "has its key",
                 session -> session.getHostKey().startsWith("xrdp-"));
         site.awaitState(first.getSession(), Session.State.STATE_ACTIVE);
+        Waiting.until("xrdp has reached Xvnc", LIMIT, host::hasVncClient);
         site.run("session disconnect --user=alice");
         window.awaitEnd(LIMIT);
         site.awaitState(first.getSession(), Session.State.STATE_DISCONNECTED);

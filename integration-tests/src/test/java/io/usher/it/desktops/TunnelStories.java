@@ -62,7 +62,7 @@ class TunnelStories {
         doomed.process().kill();
         window.awaitEnd(LIMIT);
         site.awaitState(session, Session.State.STATE_DISCONNECTED);
-        window = open("two-connections", moved(file, doomed, other.port()), "/gt:http,no-websockets");
+        window = open("two-connections", moved(file, doomed, other.port()), withoutWebSockets());
         site.awaitState(session, Session.State.STATE_ACTIVE);
         assertThat(awaitDesktop()).isEqualTo(desktop);
         assertThat(other.log()).content().contains("tunnel=two_connections");
@@ -86,6 +86,11 @@ class TunnelStories {
         PortalClient portal = new PortalClient(doomed.port(), tls);
         portal.signIn(ALICE.name(), ALICE.password());
         return portal.rdpFile("desktop");
+    }
+
+    /** FreeRDP 3 has renamed the option. */
+    private static String withoutWebSockets() {
+        return (Files.exists(Path.of("/usr/bin/xfreerdp3")) ? "/gateway:type:" : "/gt:") + "http,no-websockets";
     }
 
     private static String altered(String token) {
