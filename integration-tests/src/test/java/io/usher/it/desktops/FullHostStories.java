@@ -90,9 +90,10 @@ class FullHostStories {
         DesktopClient window = connect(BOB, inVain);
         site.awaitState(inVain.getSession(), Session.State.STATE_ACTIVE);
         Waiting.until(
-                "xrdp refuses a second session",
+                "xrdp 0.9 or 0.10 refuses a second session",
                 LIMIT,
-                () -> full.hasLogged("xrdp-sesman.log", "max concurrent session limit exceeded"));
+                () -> full.hasLogged("xrdp-sesman.log", "max concurrent session limit exceeded")
+                        || full.hasLogged("xrdp.log", "Max session limit reached"));
         site.run("host enable h2");
         window.close();
         site.awaitState(inVain.getSession(), Session.State.STATE_ENDED);
