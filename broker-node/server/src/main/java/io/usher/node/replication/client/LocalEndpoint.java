@@ -64,6 +64,8 @@ public final class LocalEndpoint implements PeerEndpoint {
     public CompletionStage<List<AttemptResult>> submit(List<ForwardedCommand> commands) {
         List<CompletableFuture<AttemptResult>> results = new ArrayList<>(commands.size());
         List<Attempt> attempts = new ArrayList<>(commands.size());
+        // Only a primary knows the current feature level. Any other broker's refusal must allow a retry.
+        AttemptFailure refusal = consensus.leading() ? AttemptFailure.UNREADABLE : AttemptFailure.NOT_PRIMARY;
         for (ForwardedCommand command : commands) {
             CompletableFuture<AttemptResult> result = new CompletableFuture<>();
             results.add(result);
@@ -71,7 +73,7 @@ public final class LocalEndpoint implements PeerEndpoint {
                 attempts.add(
                         new Attempt(command.envelope(), command.deadline(), OptionalLong.empty(), result::complete));
             } else {
-                result.complete(new AttemptResult.Failed(AttemptFailure.UNREADABLE));
+                result.complete(new AttemptResult.Failed(refusal));
             }
         }
         batcher.offer(attempts);

@@ -238,8 +238,15 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
     @Override
     public CompletionStage<Committed> submit(Submission submission) {
         // Checked before forwarding, too: a primary of an older version would write commands that it cannot read.
-        var refused = FeatureLevelException.of(submission.command(), replica.featureLevel());
-        return refused.isPresent() ? CompletableFuture.failedFuture(refused.get()) : clock.submit(router, submission);
+        if (replica.featureLevel().covers(submission.command().needs())) {
+            return clock.submit(router, submission);
+        }
+        // The replica may be behind, for example after a restart.
+        return read(Freshness.LINEARIZABLE, submission.deadline(), BrokerView::featureLevel)
+                .thenApply(level -> FeatureLevelException.of(submission.command(), level.value()))
+                .thenCompose(refused -> refused.isPresent()
+                        ? CompletableFuture.failedFuture(refused.get())
+                        : clock.submit(router, submission));
     }
 
     @Override
