@@ -185,13 +185,12 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             return lookup.find(call, sha256(request.getToken()));
         }
         SignInScope.requirePortalForHash();
-        return call.read(Freshness.STALE, view -> view.featureLevel().covers(FeatureLevel.SECURITY))
-                .thenCompose(isSupported -> {
-                    if (!isSupported.value()) {
-                        throw InvalidFieldsException.of("token_sha256", "must be empty below feature level 4");
-                    }
-                    return lookup.find(call, request.getTokenSha256());
-                });
+        return call.hasFeatureLevel(FeatureLevel.SECURITY).thenCompose(isSupported -> {
+            if (!isSupported) {
+                throw InvalidFieldsException.of("token_sha256", "must be empty below feature level 4");
+            }
+            return lookup.find(call, request.getTokenSha256());
+        });
     }
 
     @Override

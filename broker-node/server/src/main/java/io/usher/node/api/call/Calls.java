@@ -9,9 +9,11 @@ import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Deadline;
+import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,6 +29,7 @@ public final class Calls {
     private final ApiSettings settings;
     private final InstantSource clock;
     private final ClockCheck clocks;
+    private volatile boolean hasCaughtUp;
 
     /** What all services share. */
     public Calls(ReplicatedBroker broker, Headers headers, ApiSettings settings) {
@@ -94,6 +97,21 @@ public final class Calls {
     /** Returns what the site asks for beside the first factor, as far as this broker knows. */
     public SecondFactorPolicy secondFactorPolicy() {
         return broker.secondFactorPolicy();
+    }
+
+    /**
+     * Returns the policy once this broker has applied everything that was committed before its start. Until then it has
+     * the policy of its last snapshot, which may not require a second factor.
+     */
+    public CompletionStage<SecondFactorPolicy> awaitSecondFactorPolicy(Call call) {
+        if (hasCaughtUp) {
+            return CompletableFuture.completedFuture(secondFactorPolicy());
+        }
+        return call.read(Freshness.LINEARIZABLE, view -> view.securitySettings().secondFactor())
+                .thenApply(found -> {
+                    hasCaughtUp = true;
+                    return found.value();
+                });
     }
 
     /**

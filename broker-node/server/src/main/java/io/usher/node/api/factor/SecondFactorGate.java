@@ -1,7 +1,6 @@
 package io.usher.node.api.factor;
 
 import io.usher.core.model.LogTime;
-import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
@@ -28,10 +27,17 @@ public final class SecondFactorGate {
     /** Runs an assignment if the present caller may have it. */
     public static <T> CompletionStage<T> admit(
             Calls calls, Call call, AssignSessionRequest request, Supplier<CompletionStage<T>> assignment) {
-        SecondFactorPolicy policy = calls.secondFactorPolicy();
-        if (!policy.required() || !isOfGateway(request) || policy.exempts(request.getClientAddress())) {
+        if (!isOfGateway(request)) {
             return assignment.get();
         }
+        return calls.awaitSecondFactorPolicy(call)
+                .thenCompose(policy -> !policy.required() || policy.exempts(request.getClientAddress())
+                        ? assignment.get()
+                        : admitSignedIn(calls, call, request, assignment));
+    }
+
+    private static <T> CompletionStage<T> admitSignedIn(
+            Calls calls, Call call, AssignSessionRequest request, Supplier<CompletionStage<T>> assignment) {
         if (request.getSignInToken().isEmpty()) {
             throw required();
         }
@@ -56,9 +62,13 @@ public final class SecondFactorGate {
 
     /** Tells the creator of a sign-in that it waits for a second factor. Portals of earlier releases stop there. */
     public static CompletionStage<?> requireNotWaiting(Calls calls, Call call, String tokenSha256) {
-        if (!calls.secondFactorPolicy().required()) {
-            return CompletableFuture.completedFuture(true);
-        }
+        return calls.awaitSecondFactorPolicy(call)
+                .thenCompose(policy -> policy.required()
+                        ? requireComplete(call, tokenSha256)
+                        : CompletableFuture.completedFuture(null));
+    }
+
+    private static CompletionStage<Void> requireComplete(Call call, String tokenSha256) {
         return call.read(
                         Freshness.LINEARIZABLE,
                         view -> view.security()

@@ -95,8 +95,8 @@ public final class SignInAttempts {
 
     private CompletionStage<?> write(RecordSignInFailures batch) {
         Call call = calls.open(TO_WRITE);
-        return call.read(Freshness.STALE, view -> view.featureLevel().covers(batch.needs()))
-                .thenCompose(isKept -> isKept.value()
+        return call.hasFeatureLevel(batch.needs())
+                .thenCompose(isKept -> isKept
                         ? call.submit(batch, "").thenAccept(committed -> {})
                         : CompletableFuture.completedFuture(null))
                 .exceptionally(failure -> {
