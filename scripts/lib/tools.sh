@@ -27,6 +27,17 @@ ensure_built() {
   fi
 }
 
+# The peer to compare with. Unpacked rather than installed: a package would start a service of its own.
+find_etcd() {
+  local folder="$root/.usher/etcd"
+  export PATH="$PATH:$folder/usr/bin"
+  has_tool etcd && return
+  say "Fetching etcd"
+  mkdir -p "$folder"
+  (cd "$folder" && apt-get download -qq etcd-server && dpkg-deb --extract etcd-server_*.deb .) &>/dev/null &&
+    has_tool etcd
+}
+
 # Replaces the shell by a tool: class name, then its arguments.
 run_tool() {
   exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC "-Dusher.home=$root/broker-node/target/usher" -cp "$tools_jar" "$@"

@@ -1,11 +1,15 @@
 package io.usher.it.bench;
 
+import com.google.common.collect.Maps;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.usher.it.cluster.LinkState;
 import io.usher.it.cluster.OsProcess;
+import io.usher.it.cluster.PeerProxies;
 import io.usher.it.cluster.Waiting;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
@@ -14,26 +18,40 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Three etcd processes on loopback with their own real disks and default settings, for comparison. */
-final class EtcdCluster implements Servers, AutoCloseable {
+public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
 
     private static final int SIZE = 3;
     private static final int VALUE_BYTES = 100;
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
-    private final List<OsProcess> members = new ArrayList<>();
-    private final List<String> addresses = new ArrayList<>();
+    private final Path folder;
+    private final Map<String, OsProcess> members = new ConcurrentHashMap<>();
+    private final Map<String, Ports> ports = new TreeMap<>();
+    private final PeerProxies proxies = new PeerProxies(() -> Maps.transformValues(members, OsProcess::pid));
     private final AtomicLong keys = new AtomicLong();
 
-    private EtcdCluster() {}
+    private record Ports(int client, int peer, int advertisedPeer) {
+
+        String address() {
+            return "127.0.0.1:" + client;
+        }
+    }
+
+    private EtcdCluster(Path folder) {
+        this.folder = folder;
+    }
 
     /** Whether this machine has an etcd. */
     static boolean isInstalled() {
@@ -41,7 +59,7 @@ final class EtcdCluster implements Servers, AutoCloseable {
     }
 
     /** Returns the version, such as etcd 3.4.23. */
-    static Optional<String> version() {
+    public static Optional<String> version() {
         try {
             Process process = new ProcessBuilder("etcd", "--version")
                     .redirectErrorStream(true)
@@ -57,78 +75,121 @@ final class EtcdCluster implements Servers, AutoCloseable {
         }
     }
 
-    static EtcdCluster start(Path folder) {
-        EtcdCluster cluster = new EtcdCluster();
-        int port = FreePorts.next(2 * SIZE);
-        String all = IntStream.range(0, SIZE)
-                .mapToObj(i -> "e" + i + "=http://127.0.0.1:" + (port + SIZE + i))
-                .collect(Collectors.joining(","));
+    /** @param isRelayed whether the members talk through proxies, which {@link #setLinksOf} needs */
+    public static EtcdCluster start(Path folder, boolean isRelayed) {
+        createFolder(folder);
+        EtcdCluster cluster = new EtcdCluster(folder);
         for (int i = 0; i < SIZE; i++) {
-            String client = "http://127.0.0.1:" + (port + i);
-            String peer = "http://127.0.0.1:" + (port + SIZE + i);
-            List<String> command = List.of(
-                    "etcd",
-                    "--name",
-                    "e" + i,
-                    "--data-dir",
-                    folder.resolve("e" + i).toString(),
-                    "--listen-client-urls",
-                    client,
-                    "--advertise-client-urls",
-                    client,
-                    "--listen-peer-urls",
-                    peer,
-                    "--initial-advertise-peer-urls",
-                    peer,
-                    "--initial-cluster",
-                    all,
-                    "--initial-cluster-state",
-                    "new",
-                    "--log-level",
-                    "error");
-            createFolder(folder);
-            cluster.members.add(OsProcess.start("etcd-" + i, command, folder.resolve("etcd-" + i + ".log")));
-            cluster.addresses.add("127.0.0.1:" + (port + i));
+            int client = FreePorts.next(2);
+            int peer = client + 1;
+            cluster.ports.put("e" + i, new Ports(client, peer, isRelayed ? cluster.proxies.add("e" + i, peer) : peer));
         }
+        cluster.ports.keySet().forEach(cluster::startMember);
         return cluster;
     }
 
-    /** host:port of the member that leads. */
-    private String awaitLeader() {
+    /** Starts a member, with its data if it has run before. */
+    public void startMember(String name) {
+        String all = ports.keySet().stream()
+                .map(member -> member + "=" + url(portsOf(member).advertisedPeer()))
+                .collect(Collectors.joining(","));
+        Ports own = portsOf(name);
+        List<String> command = List.of(
+                "etcd",
+                "--name=" + name,
+                "--data-dir=" + folder.resolve(name),
+                "--listen-client-urls=" + url(own.client()),
+                "--advertise-client-urls=" + url(own.client()),
+                "--listen-peer-urls=" + url(own.peer()),
+                "--initial-advertise-peer-urls=" + url(own.advertisedPeer()),
+                "--initial-cluster=" + all,
+                "--initial-cluster-state=new",
+                "--log-level=error");
+        members.put(name, OsProcess.start("etcd " + name, command, folder.resolve(name + ".log")));
+    }
+
+    private static String url(int port) {
+        return "http://127.0.0.1:" + port;
+    }
+
+    private Ports portsOf(String member) {
+        return Objects.requireNonNull(ports.get(member));
+    }
+
+    /** Returns the latest process of a member. */
+    public OsProcess process(String member) {
+        return Objects.requireNonNull(members.get(member));
+    }
+
+    /** Sets which traffic passes between a member and the others. */
+    public void setLinksOf(String member, LinkState state) {
+        proxies.setAround(member, state);
+    }
+
+    /** Waits until one of the candidates leads, and returns its name. */
+    public String awaitLeader(Predicate<String> candidates) {
         return Waiting.forValue(
                 "an etcd leader",
                 START_LIMIT,
-                () -> addresses.stream().filter(EtcdCluster::leads).findFirst());
+                () -> ports.keySet().stream()
+                        .filter(candidates)
+                        .filter(this::leads)
+                        .findFirst());
     }
 
     /** Returns a target for puts of new keys. */
     Target puts(int inFlight) {
-        byte[] value = new byte[VALUE_BYTES];
         return new GrpcTarget<>(
-                awaitLeader(),
-                inFlight,
-                EtcdMessages.put(),
-                () -> EtcdMessages.putRequest(
-                        ("user-" + keys.incrementAndGet()).getBytes(StandardCharsets.UTF_8), value));
+                portsOf(awaitLeader(any -> true)).address(), inFlight, EtcdMessages.put(), this::nextPut);
+    }
+
+    private byte[] nextPut() {
+        return EtcdMessages.putRequest(
+                ("user-" + keys.incrementAndGet()).getBytes(StandardCharsets.UTF_8), new byte[VALUE_BYTES]);
+    }
+
+    @Override
+    public List<String> addresses() {
+        return ports.values().stream().map(Ports::address).toList();
+    }
+
+    @Override
+    public Write<?, ?> nextWrite() {
+        return new Write<>(EtcdMessages.put(), nextPut());
+    }
+
+    /** A member answers a put once it has applied it. */
+    @Override
+    public void awaitAllCaughtUp() {
+        Waiting.until(
+                "all etcd members caught up",
+                START_LIMIT,
+                () -> ports.keySet().stream()
+                        .allMatch(member ->
+                                call(member, EtcdMessages.put(), nextPut()).isPresent()));
     }
 
     @Override
     public List<Long> pids() {
-        return members.stream().map(OsProcess::pid).toList();
+        return members.values().stream().map(OsProcess::pid).toList();
     }
 
-    private static boolean leads(String address) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forTarget(address).usePlaintext().build();
+    private boolean leads(String member) {
+        return call(member, EtcdMessages.status(), new byte[0])
+                .filter(EtcdMessages::leads)
+                .isPresent();
+    }
+
+    /** Empty if the member does not answer. */
+    private Optional<byte[]> call(String member, MethodDescriptor<byte[], byte[]> method, byte[] request) {
+        ManagedChannel channel = NettyChannelBuilder.forTarget(portsOf(member).address())
+                .usePlaintext()
+                .build();
         try {
-            byte[] status = ClientCalls.blockingUnaryCall(
-                    channel,
-                    EtcdMessages.status(),
-                    CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.SECONDS),
-                    new byte[0]);
-            return EtcdMessages.leads(status);
+            return Optional.of(ClientCalls.blockingUnaryCall(
+                    channel, method, CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.SECONDS), request));
         } catch (StatusRuntimeException e) {
-            return false;
+            return Optional.empty();
         } finally {
             channel.shutdownNow();
         }
@@ -144,6 +205,7 @@ final class EtcdCluster implements Servers, AutoCloseable {
 
     @Override
     public void close() {
-        members.stream().filter(OsProcess::isAlive).forEach(OsProcess::kill);
+        members.values().stream().filter(OsProcess::isAlive).forEach(OsProcess::kill);
+        proxies.close();
     }
 }

@@ -26,7 +26,7 @@ record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres, Opti
             Consumer<String> progress) {
         return new Peers(
                 isThere("etcd", withEtcd, EtcdCluster.isInstalled(), progress)
-                        ? Optional.of(EtcdCluster.start(folder.resolve("etcd")))
+                        ? Optional.of(EtcdCluster.start(folder.resolve("etcd"), false))
                         : Optional.empty(),
                 isThere("PostgreSQL", withPostgres, PostgresServer.isInstalled(), progress)
                         ? Optional.of(PostgresServer.start(folder.resolve("postgres.log")))

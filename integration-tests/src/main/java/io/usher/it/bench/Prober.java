@@ -5,10 +5,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.usher.it.client.Endpoint;
-import io.usher.proto.v1.AssignSessionRequest;
-import io.usher.proto.v1.AssignSessionResponse;
-import io.usher.proto.v1.SessionServiceGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -21,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends assignments without waiting for each other's answers. One without an answer is repeated at another broker with
- * the same request id, as every client should do, until its deadline. Thread-safe.
+ * Sends writes without waiting for each other's answers. One without an answer is repeated at another broker with the
+ * same request id, as every client should do, until its deadline. Thread-safe.
  */
 public final class Prober implements AutoCloseable {
 
@@ -40,7 +36,7 @@ public final class Prober implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofMillis(5);
 
-    private final UsherSite site;
+    private final ProbeTarget site;
     private final Duration limit;
     private final First first;
     private final List<ManagedChannel> brokers;
@@ -57,12 +53,11 @@ public final class Prober implements AutoCloseable {
     });
 
     /** @param limit how long a probe is repeated */
-    public Prober(UsherSite site, Duration limit, First first) {
+    public Prober(ProbeTarget site, Duration limit, First first) {
         this.site = site;
         this.limit = limit;
         this.first = first;
-        this.brokers = site.endpoints().stream()
-                .map(Endpoint::address)
+        this.brokers = site.addresses().stream()
                 .map(address -> NettyChannelBuilder.forTarget(address)
                         .usePlaintext()
                         .disableRetry()
@@ -77,14 +72,14 @@ public final class Prober implements AutoCloseable {
         if (first == First.IN_TURN) {
             preferred.updateAndGet(this::next);
         }
-        ask(preferred.get(), site.assignment(), System.nanoTime() + limit.toNanos());
+        ask(preferred.get(), site.nextWrite(), System.nanoTime() + limit.toNanos());
     }
 
     private int next(int broker) {
         return (broker + 1) % brokers.size();
     }
 
-    private void ask(int broker, AssignSessionRequest request, long end) {
+    private <Q, A> void ask(int broker, ProbeTarget.Write<Q, A> write, long end) {
         long timeout = Math.min(TIMEOUT.toNanos(), end - System.nanoTime());
         if (timeout <= 0) {
             lost.incrementAndGet();
@@ -93,11 +88,9 @@ public final class Prober implements AutoCloseable {
         }
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout, TimeUnit.NANOSECONDS);
         ClientCalls.asyncUnaryCall(
-                brokers.get(broker).newCall(SessionServiceGrpc.getAssignSessionMethod(), options),
-                request,
-                new StreamObserver<AssignSessionResponse>() {
+                brokers.get(broker).newCall(write.method(), options), write.request(), new StreamObserver<A>() {
                     @Override
-                    public void onNext(AssignSessionResponse answer) {
+                    public void onNext(A answer) {
                         answers.add(System.nanoTime());
                     }
 
@@ -111,7 +104,7 @@ public final class Prober implements AutoCloseable {
                         preferred.compareAndSet(broker, next(broker));
                         int other = first == First.IN_TURN ? next(broker) : preferred.get();
                         var unused = clock.schedule(
-                                () -> ask(other, request, end), BEFORE_ASKING_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
+                                () -> ask(other, write, end), BEFORE_ASKING_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
                     }
 
                     @Override

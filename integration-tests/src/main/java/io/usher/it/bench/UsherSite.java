@@ -41,7 +41,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * assignment is a new session of a new user. No user arrives, so the lease of a session runs out after a while and the
  * number of sessions stays bounded; a round of measurements begins when none is left.
  */
-public final class UsherSite implements Servers, AutoCloseable {
+public final class UsherSite implements Servers, ProbeTarget, AutoCloseable {
 
     private static final int HOSTS = 16;
     private static final int SEATS = 100_000;
@@ -113,6 +113,7 @@ public final class UsherSite implements Servers, AutoCloseable {
     }
 
     /** Waits until every broker is up and has applied almost everything that is committed. */
+    @Override
     public void awaitAllCaughtUp() {
         Waiting.until("all brokers caught up", RECOVERY_LIMIT, () -> {
             Map<String, BrokerStatus> statuses = cluster.statuses();
@@ -127,8 +128,14 @@ public final class UsherSite implements Servers, AutoCloseable {
     }
 
     /** Returns the addresses of the first brokers. */
-    List<Endpoint> endpoints() {
-        return endpoints;
+    @Override
+    public List<String> addresses() {
+        return endpoints.stream().map(Endpoint::address).toList();
+    }
+
+    @Override
+    public Write<?, ?> nextWrite() {
+        return new Write<>(SessionServiceGrpc.getAssignSessionMethod(), assignment());
     }
 
     /** Process ids of all brokers. */

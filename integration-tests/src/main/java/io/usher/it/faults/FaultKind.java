@@ -8,6 +8,7 @@ import java.util.Locale;
 enum FaultKind {
     NOTHING("no fault, for comparison", Site.PLAIN),
     KILL("primary killed", Site.PLAIN),
+    STOP("primary shut down", Site.PLAIN),
     PAUSE("primary paused", Site.PLAIN),
     PARTITION("primary cut off from the others", Site.RELAYED),
     HANG("disk of the primary hangs", Site.ON_DISKS),
@@ -67,6 +68,7 @@ enum FaultKind {
         return switch (this) {
             case NOTHING -> new NoFault();
             case KILL -> PrimaryFault.kill(brokers);
+            case STOP -> PrimaryFault.stop(brokers);
             case PAUSE -> PrimaryFault.pause(brokers);
             case PARTITION -> PrimaryFault.cutOff(brokers);
             case HANG -> PrimaryFault.freezeDisk(brokers);

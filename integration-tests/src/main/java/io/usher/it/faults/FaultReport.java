@@ -9,11 +9,14 @@ import java.util.Locale;
 import java.util.SortedMap;
 
 /** Writes the figures, as a table for people and as JSON for programs. */
-record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
+record FaultReport(SortedMap<FaultKind, List<Trial>> trials, Etcd etcd, int load) {
 
     private static final String ROW = "%-34s%8s%8s%13s%9s%9s%10s%n";
 
-    /** Whether every call was answered in the end. */
+    /** The same trials with etcd; none if it was left out. */
+    record Etcd(String version, SortedMap<FaultKind, List<Trial>> trials) {}
+
+    /** Whether every call to Usher was answered in the end. */
     boolean isWithoutFailures() {
         return trials.values().stream().flatMap(List::stream).allMatch(trial -> trial.failed() == 0);
     }
@@ -29,6 +32,10 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
                 """.formatted(Runtime.getRuntime().availableProcessors(), load));
         text.append(ROW.formatted("what", "trials", "failed", "asked again", "p50", "p99", "longest"));
         trials.forEach((kind, all) -> row(text, kind, all));
+        if (!etcd.trials().isEmpty()) {
+            text.append("%n%s with its default timeouts, and a put for each assignment:%n".formatted(etcd.version()));
+            etcd.trials().forEach((kind, all) -> row(text, kind, all));
+        }
         return text.toString();
     }
 
@@ -53,6 +60,14 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
         return sorted.get(Math.max(0, (int) Math.ceil(sorted.size() * percent / 100.0) - 1));
     }
 
+    private static void addTrials(ArrayNode all, SortedMap<FaultKind, List<Trial>> trials) {
+        trials.forEach((kind, list) -> list.forEach(trial -> all.addObject()
+                .put("fault", kind.id())
+                .put("pause_ms", trial.pauseMillis())
+                .put("failed", trial.failed())
+                .put("asked_again", trial.askedAgain())));
+    }
+
     String json() {
         ObjectMapper mapper = new ObjectMapper();
         ObjectNode report = mapper.createObjectNode();
@@ -60,12 +75,10 @@ record FaultReport(SortedMap<FaultKind, List<Trial>> trials, int load) {
         report.put("java", System.getProperty("java.vm.name") + " " + Runtime.version());
         report.put("processors", Runtime.getRuntime().availableProcessors());
         report.put("load_per_second", load);
-        ArrayNode all = report.putArray("trials");
-        trials.forEach((kind, list) -> list.forEach(trial -> all.addObject()
-                .put("fault", kind.id())
-                .put("pause_ms", trial.pauseMillis())
-                .put("failed", trial.failed())
-                .put("asked_again", trial.askedAgain())));
+        addTrials(report.putArray("trials"), trials);
+        if (!etcd.trials().isEmpty()) {
+            addTrials(report.putObject("etcd").put("version", etcd.version()).putArray("trials"), etcd.trials());
+        }
         try {
             return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(report);
         } catch (JsonProcessingException e) {

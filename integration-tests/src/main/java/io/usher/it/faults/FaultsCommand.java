@@ -1,5 +1,6 @@
 package io.usher.it.faults;
 
+import io.usher.it.bench.EtcdCluster;
 import io.usher.it.bench.UsherSite;
 import io.usher.it.campaign.Campaign;
 import io.usher.it.cluster.ClusterBuilder;
@@ -49,7 +50,7 @@ public final class FaultsCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Any of: nothing, kill, pause, partition, hang, full, promote, failback, add, remove.")
+            description = "Any of: nothing, kill, stop, pause, partition, hang, full, promote, failback, add, remove.")
     private Set<FaultKind> only = EnumSet.allOf(FaultKind.class);
 
     @Option(
@@ -59,6 +60,9 @@ public final class FaultsCommand implements Callable<Integer> {
             paramLabel = "RATE",
             description = "Background assignments per second; without a value ${FALLBACK-VALUE}.")
     private int load;
+
+    @Option(names = "--no-etcd", description = "Leaves out the comparison with etcd.")
+    private boolean withoutEtcd;
 
     @Option(names = "--heap", description = "A fixed heap for each broker. Default: that of 'usher server'.")
     private Optional<String> heap = Optional.empty();
@@ -98,7 +102,7 @@ public final class FaultsCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--load must be 0 to " + MAX_LOAD + ", found " + load);
         }
         Path folder = Files.createDirectories(out).toAbsolutePath();
-        FaultReport report = new FaultReport(measure(folder), load);
+        FaultReport report = new FaultReport(measure(folder), measureEtcd(folder), load);
         String table = report.table();
         Files.writeString(folder.resolve("faults.txt"), table);
         Files.writeString(folder.resolve("faults.json"), report.json());
@@ -126,6 +130,23 @@ public final class FaultsCommand implements Callable<Integer> {
         return new Campaign(folder, System.out::println).run(chosen, Duration.ofMinutes(minutes)) ? 0 : 1;
     }
 
+    private FaultReport.Etcd measureEtcd(Path folder) throws InterruptedException {
+        SortedMap<FaultKind, List<Trial>> results = new TreeMap<>();
+        Optional<String> version = withoutEtcd ? Optional.empty() : EtcdCluster.version();
+        if (version.isEmpty()) {
+            return new FaultReport.Etcd("", results);
+        }
+        for (FaultKind fault :
+                only.stream().filter(EtcdFault.KINDS::contains).sorted().toList()) {
+            boolean isRelayed = fault.site() == FaultKind.Site.RELAYED;
+            try (EtcdCluster etcd = EtcdCluster.start(folder.resolve("etcd-" + fault.id()), isRelayed)) {
+                Trials series = new Trials(etcd, load, line -> System.out.println("etcd: " + line));
+                results.put(fault, series.run(fault, EtcdFault.of(fault, etcd), trials));
+            }
+        }
+        return new FaultReport.Etcd(version.get(), results);
+    }
+
     private SortedMap<FaultKind, List<Trial>> measure(Path folder) throws InterruptedException {
         SortedMap<FaultKind, List<Trial>> results = new TreeMap<>();
         for (FaultKind.Site kind : FaultKind.Site.values()) {
@@ -144,7 +165,7 @@ public final class FaultsCommand implements Callable<Integer> {
             try (UsherSite site =
                     UsherSite.start(kind.with(TestCluster.aCluster()), folder.resolve(kind.name()), heap)) {
                 for (FaultKind fault : wanted) {
-                    results.put(fault, new Trials(site, load, System.out::println).run(fault, trials));
+                    results.put(fault, new Trials(site, load, System.out::println).run(fault, fault.on(site), trials));
                 }
             }
         }

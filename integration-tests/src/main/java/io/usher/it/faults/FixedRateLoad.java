@@ -1,7 +1,7 @@
 package io.usher.it.faults;
 
+import io.usher.it.bench.ProbeTarget;
 import io.usher.it.bench.Prober;
-import io.usher.it.bench.UsherSite;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -16,13 +16,13 @@ final class FixedRateLoad implements AutoCloseable {
     private final Thread thread = new Thread(this::beat, "pulse");
     private volatile boolean stopped;
 
-    private FixedRateLoad(UsherSite site, int perSecond) {
+    private FixedRateLoad(ProbeTarget site, int perSecond) {
         intervalNanos = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
         prober = new Prober(site, PROBE_LIMIT, Prober.First.IN_TURN);
         thread.setDaemon(true);
     }
 
-    static FixedRateLoad start(UsherSite site, int perSecond) {
+    static FixedRateLoad start(ProbeTarget site, int perSecond) {
         FixedRateLoad pulse = new FixedRateLoad(site, perSecond);
         pulse.thread.start();
         return pulse;

@@ -32,6 +32,11 @@ final class PrimaryFault implements FaultInjection {
         return new PrimaryFault(site, (cluster, primary) -> primary.kill(), (cluster, killed) -> killed.start());
     }
 
+    /** SIGTERM. */
+    static FaultInjection stop(UsherSite site) {
+        return new PrimaryFault(site, (cluster, primary) -> primary.stop(), (cluster, stopped) -> stopped.start());
+    }
+
     /** SIGSTOP. */
     static FaultInjection pause(UsherSite site) {
         return new PrimaryFault(site, (cluster, primary) -> primary.pause(), (cluster, paused) -> paused.resume());

@@ -1,6 +1,6 @@
 package io.usher.it.faults;
 
-import io.usher.it.bench.UsherSite;
+import io.usher.it.bench.ProbeTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,19 +21,18 @@ final class Trials {
     private static final Duration STEADY = Duration.ofMillis(60);
     private static final Duration STEADY_LIMIT = Duration.ofMinutes(2);
 
-    private final UsherSite site;
+    private final ProbeTarget site;
     private final int load;
     private final Consumer<String> progress;
 
     /** @param load assignments a second beside the probes */
-    Trials(UsherSite site, int load, Consumer<String> progress) {
+    Trials(ProbeTarget site, int load, Consumer<String> progress) {
         this.load = load;
         this.site = site;
         this.progress = progress;
     }
 
-    List<Trial> run(FaultKind kind, int count) throws InterruptedException {
-        FaultInjection fault = kind.on(site);
+    List<Trial> run(FaultKind kind, FaultInjection fault, int count) throws InterruptedException {
         try {
             List<Trial> trials = again(fault, kind, count);
             site.awaitAllCaughtUp();
