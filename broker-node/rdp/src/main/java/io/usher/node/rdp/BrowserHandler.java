@@ -27,6 +27,9 @@ final class BrowserHandler extends ChannelInboundHandlerAdapter {
     /** Browsers open up to six connections for pages, and one for each desktop. */
     private static final int CONNECTIONS_OF_A_USER = 8;
 
+    /** Of those, a user who reconnects opens this many at a time. */
+    private static final int OPENING_OF_A_USER = 2;
+
     private final Backend backend;
     private final ProxiedConnection connection;
     private final Refusals refusals;
@@ -36,8 +39,12 @@ final class BrowserHandler extends ChannelInboundHandlerAdapter {
     /** The web server, and the connections that each address has to it. */
     record Backend(RdpListener.WebServer server, WaitingClients connections) {
 
-        static Backend at(RdpListener.WebServer server, int usersPerAddress) {
-            return new Backend(server, new WaitingClients(usersPerAddress * CONNECTIONS_OF_A_USER));
+        static Backend at(RdpListener.WebServer server, int usersPerAddress, int burst) {
+            return new Backend(
+                    server,
+                    new WaitingClients(
+                            usersPerAddress * CONNECTIONS_OF_A_USER,
+                            burst / OPENING_OF_A_USER * CONNECTIONS_OF_A_USER));
         }
     }
 

@@ -28,7 +28,11 @@ public sealed interface Direction {
      *     token
      * @param about further details for the log, on one line; may be empty
      */
-    record Away(String reason, String about) implements Direction {}
+    record Away(String reason, String about) implements Direction {
+
+        /** Answers a health check, which is neither counted nor logged. */
+        public static final Away PROBE = new Away("probe", "");
+    }
 
     /**
      * The route of a client to a session.

@@ -24,12 +24,31 @@ public record ListenerSettings(
      * @param connections connections in all; further ones are closed at once
      * @param starting connections that the session host gets at a time before it has answered their first packet; xrdp
      *     listens with a backlog of 2, and drops connections beyond that
+     * @param burst how many of the waiting connections may exceed the limits of their addresses
      */
     public record Limits(
-            Duration firstPacket, Duration decision, Duration connect, int waiting, int connections, int starting) {
+            Duration firstPacket,
+            Duration decision,
+            Duration connect,
+            int waiting,
+            int connections,
+            int starting,
+            int burst) {
         /** Defaults for an xrdp host of up to a few thousand sessions. */
-        public static final Limits DEFAULT =
-                new Limits(Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofSeconds(15), 256, 4096, 2);
+        public static final Limits DEFAULT = new Limits(
+                        Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofSeconds(15), 256, 4096, 2)
+                .withBurst(1024);
+
+        /** Limits that no address may exceed. */
+        public Limits(
+                Duration firstPacket, Duration decision, Duration connect, int waiting, int connections, int starting) {
+            this(firstPacket, decision, connect, waiting, connections, starting, 0);
+        }
+
+        /** Adds room for clients that reconnect together, from any address. */
+        public Limits withBurst(int more) {
+            return new Limits(firstPacket, decision, connect, waiting + more, connections, starting, burst + more);
+        }
 
         public Limits {
             if (starting < 1 || waiting < 1 || connections < waiting) {

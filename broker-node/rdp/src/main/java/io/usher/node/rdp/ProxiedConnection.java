@@ -31,7 +31,7 @@ final class ProxiedConnection {
     private final RdpListener.Shared shared;
     private Optional<InetAddress> counted = Optional.empty();
     private boolean waiting = true;
-    private boolean starting;
+    private Optional<SocketAddress> starting = Optional.empty();
     private boolean wasAnswered;
     private OptionalLong connectingSince = OptionalLong.empty();
 
@@ -105,7 +105,12 @@ final class ProxiedConnection {
             shared.counters().admitted();
             LOG.info(
                     "admitted client={} session={} to={}", ClientOrigin.of(client), admitted.session(), admitted.way());
-            shared.throttle().enter(() -> client.eventLoop().execute(() -> connect(packet, admitted)));
+            shared.throttle()
+                    .enter(
+                            admitted.way().addresses().get(0),
+                            () -> client.eventLoop().execute(() -> connect(packet, admitted)));
+        } else if (Direction.Away.PROBE.equals(direction)) {
+            client.close();
         } else if (direction instanceof Direction.Away away) {
             shared.refusals().close(client, away);
         } else {
@@ -115,7 +120,7 @@ final class ProxiedConnection {
     }
 
     private void connect(FirstPacket packet, Direction.To admitted) {
-        starting = true;
+        starting = Optional.of(admitted.way().addresses().get(0));
         if (!client.isOpen()) {
             stopStarting();
             return;
@@ -224,9 +229,7 @@ final class ProxiedConnection {
     }
 
     private void stopStarting() {
-        if (starting) {
-            starting = false;
-            shared.throttle().started();
-        }
+        starting.ifPresent(shared.throttle()::started);
+        starting = Optional.empty();
     }
 }

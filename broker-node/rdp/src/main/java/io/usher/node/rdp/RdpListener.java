@@ -35,7 +35,7 @@ public final class RdpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RdpListener.class);
 
     private static final int THREADS = 2;
-    private static final int BACKLOG = 128;
+    private static final int BACKLOG = 4096;
     private static final long CLOSE_LIMIT_SECONDS = 5;
 
     private final EventLoopGroup group;
@@ -81,8 +81,8 @@ public final class RdpListener implements AutoCloseable {
 
     /**
      * Opens the listener of a host: a client with a ticket that the ticket policy accepts goes to the session host
-     * behind it, without the ticket, which is used up. Half of the waiting connections may come from one address, as
-     * those of a gateway do, so that no single machine locks out all others.
+     * behind it, without the ticket, which is used up. The burst and half of the other waiting connections may come
+     * from one address, as those of a gateway do, so that no single machine locks out all others.
      *
      * @throws IOException if the address cannot be listened on
      */
@@ -90,7 +90,7 @@ public final class RdpListener implements AutoCloseable {
         // A client that is refused because the decision takes too long must not lose its ticket.
         Duration timeout = settings.limits().decision().dividedBy(2);
         HostRouter router = new HostRouter(settings.sessionHost(), policy, timeout);
-        int waitingPerAddress = (settings.limits().waiting() + 1) / 2;
+        int waitingPerAddress = (settings.limits().waiting() - settings.limits().burst() + 1) / 2;
         return open(settings.listen(), settings.clients(), settings.limits(), waitingPerAddress, router);
     }
 
@@ -127,11 +127,13 @@ public final class RdpListener implements AutoCloseable {
                 accepted,
                 limits,
                 destinations.router(),
-                new WaitingClients(waitingPerAddress),
+                new WaitingClients(waitingPerAddress, limits.burst()),
                 new ConnectionThrottle(limits.starting()),
                 new Refusals(counters),
                 counters,
-                destinations.webServer().map(server -> BrowserHandler.Backend.at(server, waitingPerAddress)));
+                destinations
+                        .webServer()
+                        .map(server -> BrowserHandler.Backend.at(server, waitingPerAddress, limits.burst())));
         return bind(listen, shared);
     }
 

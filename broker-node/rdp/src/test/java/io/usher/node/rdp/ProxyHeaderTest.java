@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,7 +43,9 @@ class ProxyHeaderTest {
     private RdpListener open() throws IOException {
         InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         AcceptedClients accepted = new AcceptedClients(false, List.of(new AddressRange("127.0.0.1")));
-        return RdpListener.open(listen, accepted, ListenerSettings.Limits.DEFAULT, 2, (routing, client) -> {
+        Duration timeout = Duration.ofSeconds(5);
+        ListenerSettings.Limits limits = new ListenerSettings.Limits(timeout, timeout, timeout, 256, 4096, 2);
+        return RdpListener.open(listen, accepted, limits, 2, (routing, client) -> {
             asked.add(client);
             return new CompletableFuture<>();
         });

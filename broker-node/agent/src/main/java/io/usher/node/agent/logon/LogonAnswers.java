@@ -42,7 +42,10 @@ public final class LogonAnswers {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogonAnswers.class);
     private static final int THREADS = 4;
-    private static final int MAX_WAITING = 32;
+    private static final int MAX_WAITING_PASSWORDS = 32;
+
+    /** All users of a host reconnect together when their gateway fails. */
+    private static final int MAX_WAITING_LOGONS = 1024;
     /** A request that has been queued this long is dropped: the broker is about to stop waiting for it. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(4);
 
@@ -59,8 +62,8 @@ public final class LogonAnswers {
     private final Cache<List<String>, Boolean> verdicts =
             CacheBuilder.newBuilder().maximumSize(REMEMBERED_SIGN_INS).build();
 
-    private final Executor checking = threads("agent-passwords");
-    private final Executor preparing = threads("agent-logons");
+    private final Executor checking = threads("agent-passwords", MAX_WAITING_PASSWORDS);
+    private final Executor preparing = threads("agent-logons", MAX_WAITING_LOGONS);
 
     private interface Work {
         Answer.Builder run() throws IOException;
@@ -351,13 +354,13 @@ public final class LogonAnswers {
         return Answer.newBuilder().setOutcome(outcome).setFailure(why);
     }
 
-    private static Executor threads(String name) {
+    private static Executor threads(String name, int maxWaiting) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
                 10,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
+                new ArrayBlockingQueue<>(maxWaiting),
                 task -> daemon(task, name));
         pool.allowCoreThreadTimeOut(true);
         return pool;

@@ -26,6 +26,9 @@ final class OpenQuestions {
     /** Of each kind, so that a slow PAM does not keep users from their desktops. */
     static final int MAX = 32;
 
+    /** All users of a host reconnect together when their gateway fails. */
+    private static final int MAX_LOGONS = 1024;
+
     private static final int MAX_ANSWER_BYTES = 64 << 10;
     /** For questions that go to every host of a pool, whose answers have to fit into one message together. */
     private static final int MAX_BRIEF_ANSWER_BYTES = 64;
@@ -34,7 +37,7 @@ final class OpenQuestions {
     private final Map<Long, CompletableFuture<Answer>> open = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
     private final Semaphore passwords = new Semaphore(MAX);
-    private final Semaphore logons = new Semaphore(MAX);
+    private final Semaphore logons = new Semaphore(MAX_LOGONS);
     private final Semaphore applications = new Semaphore(MAX);
     private final Semaphore shadows = new Semaphore(MAX);
 
@@ -112,7 +115,7 @@ final class OpenQuestions {
         }
         if (!room.tryAcquire()) {
             return CompletableFuture.completedFuture(
-                    failure(Outcome.OUTCOME_TRY_AGAIN, MAX + " requests are waiting for its agent"));
+                    failure(Outcome.OUTCOME_TRY_AGAIN, "too many requests are waiting for its agent"));
         }
         long id = ids.incrementAndGet();
         CompletableFuture<Answer> answer = new CompletableFuture<>();

@@ -21,7 +21,7 @@ final class TunnelRegistry {
     TunnelRegistry(TunnelLimits limits, TunnelMetrics metrics) {
         this.metrics = metrics;
         this.pending = new Semaphore(limits.pending());
-        this.pendingByAddress = new WaitingClients(limits.pendingPerAddress());
+        this.pendingByAddress = new WaitingClients(limits.pendingPerAddress(), limits.burst());
     }
 
     TunnelMetrics metrics() {

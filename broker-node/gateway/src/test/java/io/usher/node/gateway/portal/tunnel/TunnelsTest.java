@@ -48,7 +48,7 @@ class TunnelsTest {
     }
 
     private TunnelFixture gateway() throws Exception {
-        return new TunnelFixture(folder, new TunnelLimits(8, 8, LONG, LONG, LONG));
+        return new TunnelFixture(folder, new TunnelLimits(8, 8, 0, LONG, LONG, LONG));
     }
 
     private static void awaitNoTunnel(TunnelFixture gateway) {
@@ -221,7 +221,7 @@ class TunnelsTest {
 
     @Test
     void sendsKeepAlivesAndOutlivesTheIdleTimeoutOfTheWebServer() throws Exception {
-        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, LONG, LONG, SHORT))) {
+        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, 0, LONG, LONG, SHORT))) {
             TunnelClient client = gateway.open(Transport.TWO_CONNECTIONS);
             Socket host = gateway.connect(client);
 
@@ -254,7 +254,7 @@ class TunnelsTest {
 
     @Test
     void endsATunnelThatPresentsNoTokenInTime() throws Exception {
-        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, SHORT, LONG, LONG))) {
+        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, 0, SHORT, LONG, LONG))) {
             assertThat(gateway.open(Transport.WEBSOCKET).next()).isEmpty();
             Socket half = gateway.keep(gateway.from("127.0.0.1").connect());
             TunnelClient.ask(half, "RDG_OUT_DATA", "1", TunnelClient.EMPTY);
@@ -267,7 +267,7 @@ class TunnelsTest {
 
     @Test
     void endsATunnelThatDoesNotConnectInTime() throws Exception {
-        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, LONG, SHORT, LONG))) {
+        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(8, 8, 0, LONG, SHORT, LONG))) {
             assertThat(gateway.open(Transport.WEBSOCKET).next()).isEmpty();
             assertThat(gateway.metric("tunnel_failures", "timeout")).isOne();
         }
@@ -275,7 +275,7 @@ class TunnelsTest {
 
     @Test
     void limitsTheTunnelsThatHaveNotAuthenticated() throws Exception {
-        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(2, 1, LONG, LONG, LONG))) {
+        try (TunnelFixture gateway = new TunnelFixture(folder, new TunnelLimits(2, 1, 0, LONG, LONG, LONG))) {
             TunnelClient first = gateway.open(Transport.WEBSOCKET);
             assertThat(status(gateway, "127.0.0.1", "RDG_OUT_DATA", TunnelClient.UPGRADE))
                     .isEqualTo(503);
