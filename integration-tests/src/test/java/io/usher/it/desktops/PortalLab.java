@@ -85,6 +85,10 @@ final class PortalLab implements Fixture {
         return machines;
     }
 
+    TestCluster cluster() {
+        return cluster;
+    }
+
     DesktopSite site() {
         return site;
     }

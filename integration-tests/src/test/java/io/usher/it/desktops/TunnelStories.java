@@ -2,15 +2,20 @@ package io.usher.it.desktops;
 
 import static io.usher.it.desktops.PortalLab.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Lists;
 import io.usher.it.client.PortalClient;
+import io.usher.it.cluster.OsProcess;
+import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.signin.Nginx;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.Session;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +54,10 @@ class TunnelStories {
         RunningPortal other = lab.gateway();
         Nginx proxy = workspace.keep(lab.startProxy());
         String file = download(doomed);
-        DesktopClient window = open("websocket", file);
+        Path route = workspace.folder().resolve("route.sh");
+        routeTo(doomed, route);
+        int shared = startSharedAddress(workspace, route);
+        DesktopClient window = open("websocket", moved(file, doomed, shared), "+auto-reconnect");
         String session = site.awaitSession(ALICE, Session.State.STATE_ACTIVE).getName();
         String desktop = awaitDesktop();
         assertThat(doomed.log()).content().contains("tunnel=websocket");
@@ -59,8 +67,14 @@ class TunnelStories {
         assertThat(machines.clientLog(ALICE)).content().contains("E_PROXY_COOKIE_AUTHENTICATION_ACCESS_DENIED");
         assertThat(window.isConnected()).isTrue();
 
+        String fence = site.awaitSession(ALICE, Session.State.STATE_ACTIVE).getFence();
+        routeTo(other, route);
         doomed.process().kill();
-        window.awaitEnd(LIMIT);
+        awaitReconnect(session, fence);
+        assertThat(awaitDesktop()).isEqualTo(desktop);
+        assertThat(window.isConnected()).isTrue();
+
+        window.close();
         site.awaitState(session, Session.State.STATE_DISCONNECTED);
         window = open("two-connections", moved(file, doomed, other.port()), withoutWebSockets());
         site.awaitState(session, Session.State.STATE_ACTIVE);
@@ -73,11 +87,58 @@ class TunnelStories {
         site.awaitState(session, Session.State.STATE_ACTIVE);
         assertThat(awaitDesktop()).isEqualTo(desktop);
 
+        loseMajorityForAWhile();
+        assertThat(window.isConnected()).isTrue();
+        site.awaitState(session, Session.State.STATE_ACTIVE);
+
         site.end(session);
         window.awaitEnd(LIMIT);
         site.awaitState(session, Session.State.STATE_ENDED);
+        open("ended", moved(file, doomed, other.port())).awaitEnd(LIMIT);
+        assertThat(other.log()).content().contains("belongs to a session that has ended");
         assertThat(List.of(doomed.log(), other.log()))
                 .allSatisfy(log -> assertThat(log).content().doesNotContain(PortalClient.token(file)));
+    }
+
+    /** Returns the port of a relay that reads its route anew for each connection. */
+    private static int startSharedAddress(Workspace workspace, Path route) {
+        int port = FreePorts.next(1);
+        Path log = workspace.folder().resolve("shared-address.log");
+        OsProcess relay = OsProcess.start(
+                "shared address",
+                List.of(
+                        "socat",
+                        "-d",
+                        "-d",
+                        "TCP4-LISTEN:" + port + ",bind=127.0.0.1,fork,reuseaddr",
+                        "EXEC:sh " + route),
+                log);
+        workspace.<AutoCloseable>keep(relay::kill);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(log).content().contains("listening on"));
+        return port;
+    }
+
+    private static void routeTo(RunningPortal gateway, Path route) throws IOException {
+        Files.writeString(route, "exec socat - TCP4:127.0.0.1:" + gateway.port());
+    }
+
+    private void awaitReconnect(String session, String oldFence) {
+        Waiting.until("the client has reconnected by itself", LIMIT, () -> {
+            Session now = site.awaitSession(ALICE, Session.State.STATE_ACTIVE);
+            return now.getName().equals(session) && !now.getFence().equals(oldFence) && now.getTicketRedeemed();
+        });
+    }
+
+    /** Lasts until the gateway has given up a call to the brokers. */
+    private void loseMajorityForAWhile() {
+        List<ServerProcess> secondaries = lab.cluster().secondaries();
+        try {
+            secondaries.forEach(ServerProcess::pause);
+            assertThatThrownBy(() -> download(lab.gateway())).hasMessageContaining("answered 503");
+        } finally {
+            secondaries.forEach(ServerProcess::resume);
+        }
+        lab.cluster().awaitPrimary();
     }
 
     private String download(RunningPortal doomed) throws Exception {

@@ -126,6 +126,12 @@ public final class Agent implements AutoCloseable {
         stepLater();
     }
 
+    /** Starts, and tries this broker first if it is a configured one. */
+    public void startAt(String broker) {
+        loop.execute(() -> brokers.prefer(broker));
+        start();
+    }
+
     /** Decides whether to admit a simulated user who arrives with a ticket. */
     public CompletionStage<Entry> admit(String token) {
         return clients.admit(token, Optional.empty());

@@ -44,6 +44,11 @@ final class BrokerChoice {
                 new KnownBrokersFile(settings.brokerMemory()));
     }
 
+    /** Makes an address the next one to try, if it is known. */
+    void prefer(String broker) {
+        next = Math.max(0, brokers.all().indexOf(broker));
+    }
+
     /** Returns the address to try now. */
     String next() {
         List<String> all = brokers.all();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.util.Durations;
+import io.usher.client.SiteClient;
 import io.usher.node.broker.LoneBroker;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
@@ -31,6 +32,7 @@ import io.usher.proto.v1.UpdateSiteRequest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,6 +40,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,12 +68,6 @@ class AgentlessHostsTest {
         address = site.api().listen();
         broker = LoneBroker.startServing(site);
         machine = SimulatedSessionHost.start();
-        SiteServiceGrpc.newBlockingStub(broker.api())
-                .updateSite(UpdateSiteRequest.newBuilder()
-                        .setSite(Site.newBuilder()
-                                .setHostLease(Durations.fromSeconds(2))
-                                .setLostAfter(Durations.fromSeconds(4)))
-                        .build());
         PoolServiceGrpc.newBlockingStub(broker.api())
                 .createPool(CreatePoolRequest.newBuilder().setPoolId("old").build());
         ResourceServiceGrpc.newBlockingStub(broker.api())
@@ -97,7 +94,8 @@ class AgentlessHostsTest {
     }
 
     @Test
-    void aUserComesBackToTheSameHostAlsoThroughAnotherGateway() throws Exception {
+    void anotherGatewayTakesOverAHostAndItsSessionsBeforeItIsLost() throws Exception {
+        setLostAfter(Duration.ofHours(1));
         Address first = new Address("127.0.0.1", FreePorts.next(1));
         String session;
         try (GatewayProcess gateway = gateway(first)) {
@@ -109,7 +107,10 @@ class AgentlessHostsTest {
             session = awaitState(Session.State.STATE_DISCONNECTED).getName();
         }
         Address second = new Address("127.0.0.1", FreePorts.next(1));
-        try (GatewayProcess gateway = gateway(second)) {
+        // Like a frozen gateway, it takes connections and neither answers nor resets them.
+        try (ServerSocket frozen = new ServerSocket(first.port(), 50, InetAddress.getLoopbackAddress());
+                GatewayProcess gateway = gateway(second)) {
+            assertThat(frozen.isBound()).isTrue();
             awaitHostAt(second);
             try (Socket alice = connect(gateway)) {
                 assertThat(awaitState(Session.State.STATE_ACTIVE).getName()).isEqualTo(session);
@@ -119,7 +120,34 @@ class AgentlessHostsTest {
     }
 
     @Test
+    void aReconnectWaitsForTheTakeoverOfItsHost() throws Exception {
+        Address place = new Address("127.0.0.1", FreePorts.next(1));
+        try (SiteClient brokers = SiteClient.to(address.toString()).build();
+                PeerGateways peers = new PeerGateways(brokers, "127.0.0.1:1", Duration.ofHours(1))) {
+            String session;
+            try (GatewayProcess gateway = gateway(place)) {
+                awaitHostAt(place);
+                connect(gateway).close();
+                session = awaitState(Session.State.STATE_DISCONNECTED).getName();
+                peers.update(new AgentlessHostQuery(brokers)
+                        .run()
+                        .toCompletableFuture()
+                        .get());
+                assertThat(peers.await(session)).succeedsWithin(TIMEOUT);
+            }
+
+            CompletionStage<Void> reconnect = peers.await(session);
+
+            await().atMost(TIMEOUT).until(peers::isAnySilent);
+            assertThat(reconnect).isNotDone();
+            peers.update(List.of());
+            assertThat(reconnect).succeedsWithin(TIMEOUT);
+        }
+    }
+
+    @Test
     void aMachineThatStopsAnsweringIsLost() throws Exception {
+        setLostAfter(Duration.ofSeconds(4));
         Address place = new Address("127.0.0.1", FreePorts.next(1));
         try (GatewayProcess gateway = gateway(place)) {
             awaitHostAt(place);
@@ -129,6 +157,15 @@ class AgentlessHostsTest {
 
             await().atMost(TIMEOUT).until(() -> host().getState() == Host.State.STATE_LOST);
         }
+    }
+
+    private void setLostAfter(Duration time) {
+        SiteServiceGrpc.newBlockingStub(broker.api())
+                .updateSite(UpdateSiteRequest.newBuilder()
+                        .setSite(Site.newBuilder()
+                                .setHostLease(Durations.fromSeconds(2))
+                                .setLostAfter(Durations.fromSeconds(time.toSeconds())))
+                        .build());
     }
 
     private void awaitHostAt(Address place) {

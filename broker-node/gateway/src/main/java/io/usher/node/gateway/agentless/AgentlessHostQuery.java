@@ -1,82 +1,37 @@
 package io.usher.node.gateway.agentless;
 
-import io.grpc.stub.StreamObserver;
+import io.usher.client.SiteClient;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
-import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListAgentlessHostsRequest;
-import io.usher.proto.v1.ListAgentlessHostsResponse;
 import io.usher.proto.v1.ListAgentlessHostsResponse.AgentlessHost;
 import io.usher.proto.v1.ListAgentlessHostsResponse.KnownSession;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Lists agentless hosts, using the broker that responded last. Thread-safe. */
-public final class AgentlessHostQuery {
+/** Lists agentless hosts. Thread-safe. */
+record AgentlessHostQuery(SiteClient brokers) {
 
-    private final BrokerConnections connections;
-    private final List<String> brokers;
-    private final Duration limit;
-    private volatile int next;
-
-    /**
-     * Creates a query for some brokers.
-     *
-     * @param brokers their addresses, host:port, at least one
-     * @param limit longest time for one page of the list
-     */
-    public AgentlessHostQuery(BrokerConnections connections, List<String> brokers, Duration limit) {
-        this.connections = connections;
-        this.brokers = List.copyOf(brokers);
-        this.limit = limit;
+    CompletionStage<List<ListedHost>> run() {
+        return listFrom("", new ArrayList<>());
     }
 
-    /** Returns all of them. If the broker does not answer, the stage fails, and the next query asks another broker. */
-    public CompletionStage<List<ListedHost>> run() {
-        CompletableFuture<List<ListedHost>> all = new CompletableFuture<>();
-        ask("", new ArrayList<>(), all);
-        return all;
-    }
-
-    private void ask(String page, List<ListedHost> before, CompletableFuture<List<ListedHost>> all) {
-        HostServiceGrpc.newStub(connections.to(brokers.get(next)))
-                .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
-                .listAgentlessHosts(
-                        ListAgentlessHostsRequest.newBuilder()
-                                .setPageToken(page)
-                                .build(),
-                        new StreamObserver<>() {
-                            @Override
-                            public void onNext(ListAgentlessHostsResponse response) {
-                                response.getHostsList().stream()
-                                        .map(AgentlessHostQuery::listed)
-                                        .forEach(before::add);
-                                if (response.getNextPageToken().isEmpty()) {
-                                    all.complete(before);
-                                } else {
-                                    ask(response.getNextPageToken(), before, all);
-                                }
-                            }
-
-                            @Override
-                            public void onError(Throwable cause) {
-                                next = (next + 1) % brokers.size();
-                                all.completeExceptionally(cause);
-                            }
-
-                            @Override
-                            public void onCompleted() {
-                                // The answer has come.
-                            }
-                        });
+    private CompletionStage<List<ListedHost>> listFrom(String page, List<ListedHost> hosts) {
+        ListAgentlessHostsRequest request =
+                ListAgentlessHostsRequest.newBuilder().setPageToken(page).build();
+        return brokers.callAsync(HostServiceGrpc.getListAgentlessHostsMethod(), request)
+                .thenCompose(response -> {
+                    response.getHostsList().forEach(host -> hosts.add(listed(host)));
+                    return response.getNextPageToken().isEmpty()
+                            ? CompletableFuture.completedFuture(hosts)
+                            : listFrom(response.getNextPageToken(), hosts);
+                });
     }
 
     private static ListedHost listed(AgentlessHost listed) {

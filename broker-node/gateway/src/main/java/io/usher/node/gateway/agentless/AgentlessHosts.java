@@ -1,7 +1,10 @@
 package io.usher.node.gateway.agentless;
 
+import io.usher.client.SiteClient;
+import io.usher.core.model.host.HostId;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.process.KernelBootClock;
 import io.usher.node.rdp.AcceptedClients;
@@ -18,8 +21,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,13 +36,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The agentless hosts that this gateway proxies. It polls the brokers for agentless hosts, and takes on those that
- * respond to RDP and that no other gateway proxies. All their users connect to one listener, which picks the host from
- * the ticket.
+ * respond to RDP and that no other responding gateway proxies. All their users connect to one listener, which picks the
+ * host from the ticket.
  */
 public final class AgentlessHosts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentlessHosts.class);
     private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration PEER_INTERVAL = Duration.ofMillis(250);
+
     /** A broker limits the streams of one connection. */
     private static final int AGENTS_PER_CONNECTION = 50;
 
@@ -47,6 +55,10 @@ public final class AgentlessHosts implements AutoCloseable {
     private final List<BrokerConnections> connections = new ArrayList<>();
     private final Map<Fingerprint, ProxiedHost> served = new ConcurrentHashMap<>();
     private final AgentlessHostQuery query;
+    private final SiteClient brokers;
+    private final PeerGateways peers;
+    private final Set<HostId> probing = new HashSet<>();
+    private boolean isListing;
     private final RdpListener listener;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "agentless-hosts");
@@ -69,9 +81,11 @@ public final class AgentlessHosts implements AutoCloseable {
         }
     }
 
-    private AgentlessHosts(Settings settings) throws IOException {
+    private AgentlessHosts(Settings settings, SiteClient brokers) throws IOException {
         this.settings = settings;
-        this.query = new AgentlessHostQuery(connection(), settings.brokers(), LOOK);
+        this.query = new AgentlessHostQuery(brokers);
+        this.brokers = brokers;
+        this.peers = new PeerGateways(brokers, settings.place().advertise().toString(), TAKEOVER_TIMEOUT);
         Address listen = settings.place().listen();
         ListenerSettings.Limits limits = ListenerSettings.Limits.DEFAULT;
         this.listener = RdpListener.open(
@@ -85,15 +99,28 @@ public final class AgentlessHosts implements AutoCloseable {
     /**
      * Starts polling for agentless hosts.
      *
-     * @throws IOException if the address cannot be listened on, or a file cannot be read
+     * @throws IOException if the address cannot be listened on
      */
-    public static AgentlessHosts start(Settings settings) throws IOException {
-        AgentlessHosts hosts = new AgentlessHosts(settings);
-        hosts.timer.execute(hosts::look);
+    public static AgentlessHosts start(Settings settings, SiteClient brokers) throws IOException {
+        AgentlessHosts hosts = new AgentlessHosts(settings, brokers);
+        hosts.repeat(hosts::look, LOOK);
+        hosts.repeat(hosts::watchPeers, PEER_INTERVAL);
         return hosts;
     }
 
+    /** Returns what lets reconnects wait for the takeover of their host. */
+    public SessionReachability reachability() {
+        return peers;
+    }
+
+    private void repeat(Runnable task, Duration interval) {
+        var unused = timer.scheduleWithFixedDelay(task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     private CompletionStage<Direction> direct(Routing routing, InetSocketAddress client) {
+        if (routing instanceof Routing.Token probe && probe.text().equals(PeerGateways.PROBE_TOKEN)) {
+            return CompletableFuture.completedFuture(Direction.Away.PROBE);
+        }
         if (!(routing instanceof Routing.Token token)
                 || !(TicketCodec.decode(token.text()) instanceof TicketDecoding.Decoded decoded)) {
             return CompletableFuture.completedFuture(new Direction.Away("no_ticket", ""));
@@ -107,22 +134,39 @@ public final class AgentlessHosts implements AutoCloseable {
     /** Runs on the timer, as everything below. */
     private void look() {
         served.values().forEach(ProxiedHost::look);
+        list();
+    }
+
+    private void watchPeers() {
+        peers.probeAll();
+        if (peers.isAnySilent()) {
+            list();
+        }
+    }
+
+    private void list() {
+        if (isListing) {
+            return;
+        }
+        isListing = true;
         query.run()
                 .whenCompleteAsync(
                         (hosts, failure) -> {
+                            isListing = false;
                             if (failure == null) {
                                 take(hosts);
                             } else {
                                 LOG.debug("could not list agentless hosts", failure);
                             }
-                            var unused = timer.schedule(this::look, LOOK.toMillis(), TimeUnit.MILLISECONDS);
                         },
                         timer);
     }
 
     private void take(List<ListedHost> hosts) {
-        List<ListedHost> free =
-                hosts.stream().filter(host -> !isSpokenForElsewhere(host)).toList();
+        peers.update(hosts);
+        List<ListedHost> free = hosts.stream()
+                .filter(host -> !peers.isAtPeer(host) || peers.isAtSilentPeer(host))
+                .toList();
         served.values().removeIf(host -> {
             boolean isOver = host.isSilent() || free.stream().noneMatch(host.listed()::isAs);
             if (isOver) {
@@ -131,20 +175,19 @@ public final class AgentlessHosts implements AutoCloseable {
             return isOver;
         });
         for (ListedHost host : free) {
-            if (!served.containsKey(ProxiedHost.fingerprint(host))) {
+            ProxiedHost proxied = served.get(ProxiedHost.fingerprint(host));
+            if (proxied == null && probing.add(host.id())) {
                 var unused = ProxiedHost.answers(host).thenAcceptAsync(answers -> takeOn(host, answers), timer);
+            } else if (proxied != null && peers.isAtPeer(host)) {
+                // The other gateway may still admit users, whose sessions the first inventory must not end.
+                proxied.adoptSessions(host);
             }
         }
     }
 
-    /** The latest gateway to register for a host is the one that proxies it. */
-    private boolean isSpokenForElsewhere(ListedHost host) {
-        String here = settings.place().advertise().toString();
-        return host.speaker().filter(speaker -> !speaker.equals(here)).isPresent();
-    }
-
     private void takeOn(ListedHost host, boolean answers) {
-        if (!answers || served.containsKey(ProxiedHost.fingerprint(host))) {
+        probing.remove(host.id());
+        if (!answers) {
             return;
         }
         try {
@@ -158,7 +201,8 @@ public final class AgentlessHosts implements AutoCloseable {
                             threads,
                             clock));
             served.put(ProxiedHost.fingerprint(host), begun);
-            begun.start();
+            // Another broker may have failed together with the previous gateway; this one has just answered.
+            begun.start(brokers.preferredBroker());
             LOG.info("proxying agentless host={} at {}", host.id(), host.address());
         } catch (IOException e) {
             LOG.warn("cannot proxy agentless host={}", host.id(), e);
@@ -176,6 +220,7 @@ public final class AgentlessHosts implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        peers.close();
         listener.close();
         served.values().forEach(ProxiedHost::close);
         threads.close();

@@ -76,7 +76,7 @@ final class ProxiedHost implements AutoCloseable {
     /** Starts from the sessions that the brokers know, so that users can reconnect to them. */
     ProxiedHost(ListedHost listed, CommandEnvironment surroundings) {
         this.listed = listed;
-        listed.sessions().forEach((key, user) -> sessions.adopt(key, new UserName(user)));
+        adoptSessions(listed);
         AgentSettings settings = new AgentSettings(
                 new AgentSettings.ProposedHost(listed.id(), listed.pool(), surroundings.endpoint(), 0, 0),
                 surroundings.brokers(),
@@ -115,9 +115,13 @@ final class ProxiedHost implements AutoCloseable {
         return InetSocketAddress.createUnresolved(address.host(), address.port());
     }
 
-    void start() {
+    void adoptSessions(ListedHost latest) {
+        latest.sessions().forEach((key, user) -> sessions.adopt(key, new UserName(user)));
+    }
+
+    void start(String firstBroker) {
         pollLoad();
-        agent.start();
+        agent.startAt(firstBroker);
     }
 
     ListedHost listed() {

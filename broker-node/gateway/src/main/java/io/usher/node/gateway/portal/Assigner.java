@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.SessionReachability;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -17,12 +18,16 @@ import java.util.concurrent.CompletionStage;
  *
  * @param gateway name of this gateway, for filtering rules
  */
-record Assigner(SiteClient brokers, String gateway) {
+record Assigner(SiteClient brokers, String gateway, SessionReachability reachability) {
 
     /** Adds to a request who asks, and from where, and sends it. */
     CompletionStage<AssignSessionResponse> assign(
             Visitor visitor, InetAddress client, AssignSessionRequest.Builder request) {
-        return groups(visitor, request.getResource())
+        CompletionStage<Void> reachable = request.getSession().isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : reachability.await(request.getSession());
+        return reachable
+                .thenCompose(ready -> groups(visitor, request.getResource()))
                 .thenCompose(groups -> brokers.assign(request.setUser(visitor.user())
                         .setSignInToken(visitor.token())
                         .addAllGroups(groups)

@@ -14,23 +14,33 @@ import io.usher.node.gateway.portal.tunnel.TunnelTarget;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The tokens with which .rdp files open a tunnel. Each tunnel gets an assignment of its own, so the site's rules apply
  * to every connection and the client never sees a ticket. Thread-safe.
+ *
+ * <p>A token launches its resource within {@link #LIFETIME}. Once used, it reconnects to that session for as long as
+ * the sign-in lasts.
  *
  * <p>A token is the hash of a sign-in's token, a dot, and a sealed request. Its key derives from the sign-in's salt,
  * which any portal can read until the sign-in ends. The sign-in's token is only inside the seal: so a file is no
@@ -39,18 +49,22 @@ import java.util.regex.Pattern;
 final class FileTokens implements TunnelAdmission {
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
-    /** At one gateway. A client needs one for each dialog and each wrong password. */
+    /** At one gateway, within {@link #LIFETIME}. A client needs one for each dialog and each wrong password. */
     static final int MAX_TUNNELS = 20;
 
+    private static final int MAX_SESSIONS = 1000;
     private static final int MAX_COUNTED = 100_000;
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})\\.([\\w-]{1,446})");
 
     private final Assigner assigner;
     private final InstantSource clock;
-    private final Cache<String, Integer> tunnels = CacheBuilder.newBuilder()
+    private final Cache<String, Usage> usages = CacheBuilder.newBuilder()
             .expireAfterWrite(LIFETIME)
             .maximumSize(MAX_COUNTED)
             .build();
+
+    /** How often a token was used at this gateway, and the session that it got last. */
+    private record Usage(AtomicInteger tunnels, AtomicReference<String> session) {}
 
     FileTokens(Assigner assigner, InstantSource clock) {
         this.assigner = assigner;
@@ -67,16 +81,10 @@ final class FileTokens implements TunnelAdmission {
     }
 
     /** Returns a token that repeats a request which the brokers have granted; it has fewer than 512 characters. */
-    String issue(Visitor visitor, InetAddress client, AssignSessionRequest request) {
+    String issue(Visitor visitor, InetAddress client, AssignSessionRequest request, String grantedSession) {
         String hash = SignInToken.sha256(visitor.token());
-        JsonObject content = new JsonObject()
-                .put("token", visitor.token())
-                .put("ip", client.getAddress())
-                .put("until", clock.instant().plus(LIFETIME).getEpochSecond())
-                .put("resource", Catalog.id(request.getResource()))
-                .put("session", request.getSession())
-                .put("reconnect", request.getReconnect());
-        return hash + "." + seal(hash, visitor.signIn()).close(Seal.Purpose.RDP_FILE, content);
+        FileToken token = FileToken.of(visitor, client, clock.instant().plus(LIFETIME), request, grantedSession);
+        return hash + "." + token.sealedWith(seal(hash, visitor.signIn()));
     }
 
     @Override
@@ -90,33 +98,87 @@ final class FileTokens implements TunnelAdmission {
                 .recover(cause -> Future.failedFuture(refusal(cause)));
     }
 
-    private JsonObject open(String hash, SignIn signIn, String sealed) {
+    private FileToken open(String hash, SignIn signIn, String sealed) {
         return seal(hash, signIn)
                 .open(Seal.Purpose.RDP_FILE, sealed)
-                .filter(content ->
-                        SignInToken.sha256(content.getString("token")).equals(hash))
+                .map(FileToken::new)
+                .filter(token -> SignInToken.sha256(token.signInToken()).equals(hash))
                 .orElseThrow(FileTokens::badToken);
     }
 
-    private CompletionStage<TunnelTarget> assign(SignIn signIn, JsonObject content, InetAddress client) {
-        if (clock.instant().getEpochSecond() >= content.getLong("until")) {
-            throw new RelayException("file_expired", "the .rdp file of user='" + signIn.getUser() + "' has expired");
-        }
-        if (!Arrays.equals(content.getBinary("ip"), client.getAddress())) {
+    private CompletionStage<TunnelTarget> assign(SignIn signIn, FileToken token, InetAddress client) {
+        String user = signIn.getUser();
+        if (!token.isFor(client)) {
             throw new RelayException(
-                    "other_address", "user='" + signIn.getUser() + "' downloaded the .rdp file from another address");
+                    "other_address", "user='" + user + "' downloaded the .rdp file from another address");
         }
-        // By content, since base64 has several texts for the same bytes.
-        if (tunnels.asMap().merge(SignInToken.sha256(content.encode()), 1, Integer::sum) > MAX_TUNNELS) {
-            throw new RelayException(
-                    "file_used_up", "the .rdp file of user='" + signIn.getUser() + "' was used too often");
+        Usage first = new Usage(new AtomicInteger(), new AtomicReference<>(token.grantedSession()));
+        Usage usage = Objects.requireNonNullElse(usages.asMap().putIfAbsent(token.id(), first), first);
+        return request(user, token, Objects.requireNonNull(usage.session().get()))
+                .thenCompose(request -> {
+                    // Counted late, so that a client's retries during an outage of the brokers do not use the file up.
+                    if (usage.tunnels().incrementAndGet() > MAX_TUNNELS) {
+                        throw refused("file_used_up", user, "was used too often");
+                    }
+                    return assigner.assign(
+                            new Visitor(token.signInToken(), signIn, SignInSecrets.NONE), client, request);
+                })
+                .thenApply(answer -> {
+                    usage.session().set(answer.getAssignment().getSession());
+                    return target(answer.getAssignment());
+                });
+    }
+
+    private CompletionStage<AssignSessionRequest.Builder> request(String user, FileToken token, String lastSession) {
+        boolean isExpired = token.isExpired(clock.instant());
+        return ownSession(user, token).thenCompose(own -> {
+            if (own.isPresent()) {
+                // Microsoft's clients connect twice, and the first connection may not have started the application.
+                boolean isLaunched =
+                        isExpired || own.get().getRunningResourcesList().contains(token.resource());
+                return CompletableFuture.completedFuture(isLaunched ? token.reconnectTo(own.get()) : token.launch());
+            }
+            if (isExpired) {
+                throw refused("file_expired", user, "has expired, and has no session to return to");
+            }
+            return hasEnded(token, lastSession).thenApply(hasEnded -> {
+                if (hasEnded) {
+                    throw refused("file_expired", user, "belongs to a session that has ended");
+                }
+                return token.launch();
+            });
+        });
+    }
+
+    private CompletionStage<Optional<Session>> ownSession(String user, FileToken token) {
+        ListSessionsRequest request = ListSessionsRequest.newBuilder()
+                .setUser(user)
+                .setPageSize(MAX_SESSIONS)
+                .build();
+        return assigner.brokers()
+                .callAsync(SessionServiceGrpc.getListSessionsMethod(), request)
+                .thenApply(found ->
+                        found.getSessionsList().stream().filter(token::owns).findFirst());
+    }
+
+    /** The brokers do not list ended sessions, but find the recent ones by name. */
+    private CompletionStage<Boolean> hasEnded(FileToken token, String session) {
+        if (session.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
         }
-        AssignSessionRequest.Builder request = AssignSessionRequest.newBuilder()
-                .setResource("resources/" + content.getString("resource"))
-                .setSession(content.getString("session"))
-                .setReconnect(content.getBoolean("reconnect"));
-        return assigner.assign(new Visitor(content.getString("token"), signIn, SignInSecrets.NONE), client, request)
-                .thenApply(answer -> target(answer.getAssignment()));
+        GetSessionRequest request =
+                GetSessionRequest.newBuilder().setName(session).build();
+        return assigner.brokers()
+                .callAsync(SessionServiceGrpc.getGetSessionMethod(), request)
+                .thenApply(found ->
+                        token.owns(found.getSession()) && found.getSession().getState() == Session.State.STATE_ENDED)
+                .exceptionallyCompose(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(cause));
+    }
+
+    private static RelayException refused(String reason, String user, String problem) {
+        return new RelayException(reason, "the .rdp file of user='" + user + "' " + problem);
     }
 
     private static TunnelTarget target(Assignment assignment) {

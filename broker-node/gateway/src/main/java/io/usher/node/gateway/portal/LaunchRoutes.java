@@ -31,13 +31,15 @@ final class LaunchRoutes {
     /** How long a request waits for a change in the queue; shorter than browser and proxy timeouts. */
     private static final Duration POLL = Duration.ofSeconds(15);
 
+    private final Assigner assigner;
     private final SiteClient brokers;
     private final SignInCookies cookies;
     private final Catalog catalog;
     private final RdpDownloads downloads;
 
-    LaunchRoutes(SiteClient brokers, SignInCookies cookies, Catalog catalog, RdpDownloads downloads) {
-        this.brokers = brokers;
+    LaunchRoutes(Assigner assigner, SignInCookies cookies, Catalog catalog, RdpDownloads downloads) {
+        this.assigner = assigner;
+        this.brokers = assigner.brokers();
         this.cookies = cookies;
         this.catalog = catalog;
         this.downloads = downloads;
@@ -95,7 +97,7 @@ final class LaunchRoutes {
 
     private Future<AssignSessionResponse> assign(
             Exchange exchange, Visitor visitor, AssignSessionRequest.Builder request) {
-        return exchange.after(new Assigner(brokers, catalog.gateway()).assign(visitor, exchange.client(), request));
+        return exchange.after(assigner.assign(visitor, exchange.client(), request));
     }
 
     private static JsonObject launched(Visitor visitor, Assignment assignment, LaunchTerms terms) {

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.rdp.HostConnector;
@@ -73,7 +74,12 @@ public final class Portal implements AutoCloseable {
      * @param registry gets the portal's metrics
      * @throws IOException if a file of the configuration cannot be used
      */
-    public static Portal open(PortalConfig config, String gateway, SiteClient brokers, PrometheusRegistry registry)
+    public static Portal open(
+            PortalConfig config,
+            String gateway,
+            SiteClient brokers,
+            SessionReachability reachability,
+            PrometheusRegistry registry)
             throws IOException {
         HttpServerOptions options = options();
         BrowserRules rules = new BrowserRules(
@@ -93,7 +99,7 @@ public final class Portal implements AutoCloseable {
         Portal portal = new Portal(vertx, socket, directory, rules, config);
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
-        Router router = portal.routes(new Catalog(brokers, gateway), brokers, passwords, provider, registry);
+        Router router = portal.routes(new Assigner(brokers, gateway, reachability), passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
                     () -> context -> portal.listen(options, router), new DeploymentOptions().setInstances(threads)));
@@ -126,17 +132,15 @@ public final class Portal implements AutoCloseable {
     }
 
     private Router routes(
-            Catalog catalog,
-            SiteClient brokers,
-            PasswordChecks passwords,
-            Optional<OidcClient> provider,
-            PrometheusRegistry registry) {
+            Assigner assigner, PasswordChecks passwords, Optional<OidcClient> provider, PrometheusRegistry registry) {
+        SiteClient brokers = assigner.brokers();
+        Catalog catalog = new Catalog(brokers, assigner.gateway());
         PortalMetrics metrics = new PortalMetrics(registry);
         SignInCookies cookies = new SignInCookies(brokers, new AccountChecks(brokers, directory, provider));
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
         Router router = Router.router(vertx);
-        FileTokens tokens = new FileTokens(new Assigner(brokers, catalog.gateway()), InstantSource.system());
+        FileTokens tokens = new FileTokens(assigner, InstantSource.system());
         new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
         router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES));
@@ -148,7 +152,7 @@ public final class Portal implements AutoCloseable {
                         attempts)
                 .addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
-        new LaunchRoutes(brokers, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
+        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         router.get("/api/desktop")

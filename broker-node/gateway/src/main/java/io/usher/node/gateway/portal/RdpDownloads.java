@@ -29,7 +29,9 @@ record RdpDownloads(PortalConfig.RdpFiles route, FileTokens tokens) {
                         .set("gatewayusagemethod", ALWAYS)
                         .set("gatewayprofileusagemethod", OWN_SETTINGS)
                         .set("gatewaycredentialssource", ACCESS_TOKEN)
-                        .set("gatewayaccesstoken", tokens.issue(visitor, exchange.client(), request));
+                        .set(
+                                "gatewayaccesstoken",
+                                tokens.issue(visitor, exchange.client(), request, assignment.getSession()));
             }
             return JsonObject.of(
                     "file", file.text(), "bytes", Base64.getEncoder().encodeToString(file.bytes()));

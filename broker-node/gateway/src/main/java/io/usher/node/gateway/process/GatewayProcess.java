@@ -6,6 +6,7 @@ import io.usher.node.config.Address;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.GatewayMetrics;
+import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.SessionRequests;
 import io.usher.node.gateway.acme.AcmeRenewal;
 import io.usher.node.gateway.acme.CertificateMetrics;
@@ -44,6 +45,9 @@ import org.slf4j.LoggerFactory;
 public final class GatewayProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayProcess.class);
 
+    /** When another gateway fails, a thousand users arrive together, with up to two connections each. */
+    private static final int BURST = 2048;
+
     /** An election takes a second or two, and a user at an RDP client waits somewhat longer than that. */
     private static final Duration ASSIGNMENT = Duration.ofSeconds(10);
 
@@ -52,11 +56,13 @@ public final class GatewayProcess implements AutoCloseable {
      * waits longer than they do, so that it never cuts off a connection that a host would still accept.
      */
     private static final ListenerSettings.Limits LIMITS = new ListenerSettings.Limits(
-            Duration.ofSeconds(5), ASSIGNMENT.plusSeconds(2), Duration.ofSeconds(25), 256, 4096, 4096);
+                    Duration.ofSeconds(5), ASSIGNMENT.plusSeconds(2), Duration.ofSeconds(25), 256, 4096, 4096)
+            .withBurst(BURST);
 
     /** Room for as many users as an RDP port has, plus their browsers' HTTP connections. */
     private static final ListenerSettings.Limits PORTAL_LIMITS = new ListenerSettings.Limits(
-            LIMITS.firstPacket(), LIMITS.decision(), LIMITS.connect(), 1024, 16_384, LIMITS.starting());
+                    LIMITS.firstPacket(), LIMITS.decision(), LIMITS.connect(), 1024, 24_576, LIMITS.starting())
+            .withBurst(BURST);
 
     /** A client may reconnect before its first connection has ended. */
     private static final int FEWEST_WAITING = 8;
@@ -110,15 +116,17 @@ public final class GatewayProcess implements AutoCloseable {
                 node.listen(port, config, new RdpListener.Destinations(router, Optional.empty()));
                 LOG.info("serving resource {} at {}", port.resource(), port.listen());
             }
+            if (config.agentless().isPresent()) {
+                node.agentless = Optional.of(AgentlessHosts.start(
+                        new AgentlessHosts.Settings(
+                                config.agentless().get(),
+                                brokers,
+                                BrokerSecurity.of(config.tls(), config.site()),
+                                new AcceptedClients(config.clients().withoutTls(), List.of())),
+                        node.client));
+            }
             if (config.portal().isPresent()) {
                 node.openPortal(config.portal().get(), config);
-            }
-            if (config.agentless().isPresent()) {
-                node.agentless = Optional.of(AgentlessHosts.start(new AgentlessHosts.Settings(
-                        config.agentless().get(),
-                        brokers,
-                        BrokerSecurity.of(config.tls(), config.site()),
-                        new AcceptedClients(config.clients().withoutTls(), List.of()))));
             }
             if (config.monitoring().isPresent()) {
                 node.monitor(config.monitoring().get());
@@ -140,7 +148,9 @@ public final class GatewayProcess implements AutoCloseable {
     }
 
     private void openPortal(PortalConfig settings, GatewayConfig config) throws IOException {
-        Portal opened = Portal.open(settings, config.name(), client, registry);
+        SessionReachability reachability =
+                agentless.map(AgentlessHosts::reachability).orElse(SessionReachability.ALWAYS);
+        Portal opened = Portal.open(settings, config.name(), client, reachability, registry);
         portal = Optional.of(opened);
         Router router = settings.resource()
                 .map(resource -> router(resource, config))

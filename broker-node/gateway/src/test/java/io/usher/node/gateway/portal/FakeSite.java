@@ -59,6 +59,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A broker with one desktop on one host, where everybody has the same password. */
 final class FakeSite implements AutoCloseable {
@@ -200,7 +201,9 @@ final class FakeSite implements AutoCloseable {
         serve(
                 SessionServiceGrpc.getListSessionsMethod(),
                 request -> ListSessionsResponse.newBuilder()
-                        .addSessions(session.get())
+                        .addAllSessions(Stream.ofNullable(session.get())
+                                .filter(found -> found.getState() != Session.State.STATE_ENDED)
+                                .toList())
                         .build());
         serve(
                 SessionServiceGrpc.getGetSessionMethod(),

@@ -7,10 +7,12 @@ import com.google.common.base.Throwables;
 import com.google.common.net.InetAddresses;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,14 +49,20 @@ class FileTokensTest {
     void start(@TempDir Path folder) throws Exception {
         portal = new PortalFixture(folder);
         brokers = SiteClient.to(portal.site.address()).build();
-        other = new FileTokens(
-                new Assigner(brokers, "other"), () -> Instant.now().plus(later));
+        other = newGateway();
+    }
+
+    private FileTokens newGateway() {
+        return new FileTokens(
+                new Assigner(brokers, "other", SessionReachability.ALWAYS),
+                () -> Instant.now().plus(later));
     }
 
     @BeforeEach
     void signIn() throws Exception {
         later = Duration.ZERO;
         portal.site.findsHashes.set(true);
+        portal.site.session.set(Session.getDefaultInstance());
         cookie = portal.cookieOf("alice");
     }
 
@@ -114,6 +123,55 @@ class FileTokensTest {
     }
 
     @Test
+    void aUsedTokenReturnsToItsSessionAtAnyGatewayUntilTheSignOut() throws Exception {
+        String token = usedToken();
+
+        for (Duration age : List.of(Duration.ZERO, Duration.ofHours(8))) {
+            later = age;
+            admit(token, HERE);
+            assertThat(lastRequest().getSession()).isEqualTo("sessions/s-2-0");
+            assertThat(lastRequest().getReconnect()).isTrue();
+            changeSession(session -> session.setRequestId(lastRequest().getRequestId()));
+        }
+
+        assertThat(refusal(token, InetAddresses.forString("192.0.2.7"))).isEqualTo("other_address");
+        portal.send(portal.post("/api/sign-out", cookie, JsonObject.of()));
+        assertThat(refusal(token, HERE)).isEqualTo("not_found");
+    }
+
+    @Test
+    void aUsedTokenOpensNothingAfterTheLogOff() throws Exception {
+        String token = usedToken();
+
+        changeSession(session -> session.setState(Session.State.STATE_ENDED));
+
+        assertThat(refusal(token, HERE)).isEqualTo("file_expired");
+    }
+
+    @Test
+    void aTokenWhoseLogonFailedCountsAsUnused() throws Exception {
+        String token = usedToken();
+
+        changeSession(Session.Builder::clearHostKey);
+
+        admit(token, HERE);
+        assertThat(lastRequest().getSession()).isEmpty();
+        later = FileTokens.LIFETIME;
+        assertThat(refusal(token, HERE)).isEqualTo("file_expired");
+    }
+
+    @Test
+    void anExpiredTokenDoesNotTakeItsSessionBackFromAnotherFile() throws Exception {
+        String token = usedToken();
+
+        admit(token(), HERE);
+        changeSession(session -> session.setRequestId(lastRequest().getRequestId()));
+
+        later = FileTokens.LIFETIME;
+        assertThat(refusal(token, HERE)).isEqualTo("file_expired");
+    }
+
+    @Test
     void aTokenOpensALimitedNumberOfTunnels() throws Exception {
         String token = token();
         for (int tunnel = 0; tunnel < FileTokens.MAX_TUNNELS; tunnel++) {
@@ -153,7 +211,8 @@ class FileTokensTest {
                 .setSession("sessions/s-" + Long.MAX_VALUE + "-" + Integer.MAX_VALUE)
                 .build();
 
-        String token = other.issue(new Visitor(signInToken(), aliceSignIn(), SignInSecrets.NONE), client, request);
+        String token = other.issue(
+                new Visitor(signInToken(), aliceSignIn(), SignInSecrets.NONE), client, request, request.getSession());
 
         assertThat(token).hasSizeLessThan(512);
         assertThat(admit(token, client).ticket()).isEqualTo(FakeSite.TICKET);
@@ -188,6 +247,30 @@ class FileTokensTest {
                 .startsWith(0xFF, 0xFE)
                 .asString(StandardCharsets.UTF_16)
                 .contains("username:s:jürgen\r\n");
+    }
+
+    /** Returns a token that has opened a new desktop through a gateway that is gone. */
+    private String usedToken() throws IOException, InterruptedException {
+        String answer = portal.send(portal.post("/api/rdp-file", cookie, JsonObject.of("resource", "office")))
+                .body();
+        String token = tokenIn(new JsonObject(answer).getString("file"));
+        admit(token, HERE);
+        changeSession(session -> session.setName("sessions/s-2-0")
+                .setState(Session.State.STATE_ACTIVE)
+                .setHostKey("10")
+                .addRunningResources("resources/office")
+                .setRequestId(lastRequest().getRequestId()));
+        other = newGateway();
+        return token;
+    }
+
+    private void changeSession(UnaryOperator<Session.Builder> change) {
+        portal.site.session.updateAndGet(
+                session -> change.apply(session.toBuilder()).build());
+    }
+
+    private AssignSessionRequest lastRequest() {
+        return portal.site.assignments.get(portal.site.assignments.size() - 1);
     }
 
     private JsonObject download() throws IOException, InterruptedException {
