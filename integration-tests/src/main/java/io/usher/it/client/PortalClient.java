@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import org.shredzone.acme4j.toolbox.JSON;
 
 /** Makes the requests of the portal's pages, without a browser. */
 public final class PortalClient {
@@ -18,15 +19,19 @@ public final class PortalClient {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final String origin;
+    private final CookieManager cookies = new CookieManager();
     private final HttpClient http;
 
     /** Creates a client of a portal on loopback, whose certificate the context trusts. */
     public PortalClient(int port, SSLContext tls) {
         this.origin = "https://127.0.0.1:" + port;
-        this.http = HttpClient.newBuilder()
-                .sslContext(tls)
-                .cookieHandler(new CookieManager())
-                .build();
+        this.http =
+                HttpClient.newBuilder().sslContext(tls).cookieHandler(cookies).build();
+    }
+
+    /** Becomes another user's browser, without signing out. */
+    public void forgetCookies() {
+        cookies.getCookieStore().removeAll();
     }
 
     /** Signs in with a password. */

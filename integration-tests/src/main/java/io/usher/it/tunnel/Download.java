@@ -133,6 +133,13 @@ final class Download implements AutoCloseable {
         return length;
     }
 
+    /** Waits for the host's next bytes in a tunnel. */
+    void awaitData() throws IOException {
+        do {
+            readPacket();
+        } while (buffer.getInt(0) != DATA);
+    }
+
     /** Reads for a time, and returns the number of the host's bytes, without framing. */
     long readFor(Duration time) throws IOException {
         long end = System.nanoTime() + time.toNanos();
