@@ -4,6 +4,7 @@ import { connect, createServer } from "node:net";
 
 export async function movingAddress(ports) {
   const open = new Set();
+  let old = [];
   let isCut = false;
   function pass(client, [port, ...others]) {
     const gateway = connect({ port, host: "127.0.0.1", noDelay: true });
@@ -23,12 +24,17 @@ export async function movingAddress(ports) {
     // The network fails without a word: open connections carry nothing any more, and neither side is told.
     cut() {
       isCut = true;
-      open.forEach((ends) => ends.forEach((end) => end.unpipe()));
+      old = [...open];
+      old.flat().forEach((end) => end.unpipe().resume());
     },
-    // The client's ends fail as after a change of its address; the gateway goes on waiting at its own.
-    mend() {
+    // Another machine has the address. It resets an old connection, but only when it gets a packet of that.
+    move() {
       isCut = false;
-      open.forEach(([client]) => client.destroy());
+      ports = [...ports.slice(1), ports[0]];
+      old.forEach(([client]) => client.once("data", () => client.resetAndDestroy()));
+    },
+    closeOld() {
+      old.flat().forEach((end) => end.destroy());
     },
     close() {
       open.forEach((ends) => ends.forEach((end) => end.destroy()));

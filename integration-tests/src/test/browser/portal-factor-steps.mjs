@@ -70,6 +70,8 @@ async function appAndPasskey(page) {
     await enter(page, app.used);
     await page.getByRole("alert").getByText("This code is incorrect").waitFor();
     await page.getByLabel("Add another").check();
+    // The code is accepted, but the gateway is lost before it can say so.
+    await page.route("**/api/factor/verify", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await enter(page, code(app.secret, "30 seconds"));
     await page.getByRole("button", { name: "Create a passkey" }).click();
     await seesTiles(page);

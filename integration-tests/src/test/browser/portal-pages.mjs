@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { branding } from "./portal-branding-steps.mjs";
 import { secondFactor } from "./portal-factor-steps.mjs";
+import { moveTheAddress } from "./portal-moving-steps.mjs";
 import { realServers } from "./portal-server-steps.mjs";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -156,6 +157,7 @@ await until("the portal is healthy", () => fetch(`${portal}healthz`).then(({ ok 
 await withBrowser(async (browser) => {
   const page = await visit(browser, portal);
   await tiles(page);
+  await moveTheAddress(browser);
   await seats(page);
   await step("another page can neither frame the portal nor sign her out", () => forgery(page));
   await branding(browser, portal);

@@ -3,12 +3,14 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { usher } from "./commands.mjs";
+import { restartAgent } from "./lab-hosts.mjs";
 import { movingAddress } from "./moving-address.mjs";
 import { changePassword } from "./new-password-steps.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
+import { loseTheAddress, resizeWithoutBrokers } from "./portal-failover-steps.mjs";
 import { getHelp } from "./portal-help-steps.mjs";
 import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
-import { picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
+import { signIn, site, step, until, visit } from "./portal-steps.mjs";
 import {
   expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
 } from "./portal-workplace-steps.mjs";
@@ -127,7 +129,7 @@ async function screenSharing(browser) {
 }
 
 async function failover(browser) {
-  const address = await movingAddress([site.doomed.port, Number(new URL(portal).port)]);
+  const address = await movingAddress([Number(new URL(portal).port), site.doomed.port]);
   try {
     await comeBack(address, await openDesktop(browser, `https://127.0.0.1:${address.port}/`));
   } finally {
@@ -136,17 +138,21 @@ async function failover(browser) {
 }
 
 async function comeBack(address, { page, shell }) {
-  await step("the network fails without a word; the page says so, and comes back", async () => {
-    address.cut();
-    await page.getByText("Connection lost").waitFor();
-    await picture(page, "portal-interrupted");
-    address.mend();
+  await loseTheAddress(page, address);
+  await step("the old connection ends at last, and leaves the new one alone", async () => {
+    address.closeOld();
+    await assertSameDesktop(page, shell);
+  });
+  await resizeWithoutBrokers(page);
+  await step("the host's agent restarts, and she is back without a click", async () => {
+    await Promise.all([restartAgent(site.hosts[0]), page.getByText("Connection lost").waitFor()]);
     await assertSameDesktop(page, shell);
   });
   await step("gateway and primary are killed; the other gateway has her sign-in and her desktop", async () => {
     await killPrimary();
+    const reconnecting = page.waitForEvent("websocket");
     process.kill(site.doomed.pid, "SIGKILL");
-    await page.getByText("Connection lost").waitFor();
+    await reconnecting;
     await assertSameDesktop(page, shell);
     assert.equal((await sessionsOf("alice")).length, 1);
   });

@@ -27,7 +27,7 @@ const inHome = (file) => join(site.homes[0], "alice", file);
 const sha256 = (content) => createHash("sha256").update(content).digest("hex");
 
 // Drops a file of blocks of 100,000 bytes on the page.
-function drop(page, name, blocks) {
+export function drop(page, name, blocks) {
   return page.evaluate(([fileName, count]) => {
     const block = new Blob([Uint8Array.from({ length: 100_000 }, (unused, at) => at % 251)]);
     const dataTransfer = new DataTransfer();

@@ -155,9 +155,10 @@ public final class Portal implements AutoCloseable {
         new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
-        router.get("/api/desktop")
-                .handler(new DesktopRoute(
-                        brokers, cookies, new HostConnector(vertx, config.windows()), replies, metrics));
+        HostConnector connector = new HostConnector(vertx, config.windows());
+        router.post("/api/probe-host").handler(Replies.json(cookies.required(new HostProbeRoute(connector)::probe)));
+        router.get("/api/desktop").handler(new DesktopRoute(brokers, cookies, connector, replies, metrics));
+        router.get("/api/heartbeat").handler(new HeartbeatRoute());
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         HealthRoute health = new HealthRoute(brokers);
         health.keepInTouch(vertx);

@@ -17,18 +17,19 @@ import org.slf4j.LoggerFactory;
  * the WebSocket.
  *
  * <p>Binary messages are RDP. Text messages are for the page: an empty one is a heartbeat, a JSON object describes the
- * host, and any other one is the reason why the connection ends.
+ * host, and any other one is the reason why the connection ends. The page's own texts are ignored: it sends them to get
+ * a TCP reset if the address has moved to another machine.
  */
 public final class DesktopRelay {
     private static final Logger LOG = LoggerFactory.getLogger(DesktopRelay.class);
 
-    private static final long HEARTBEAT_MILLIS = 2_000;
+    private static final long HEARTBEAT_MILLIS = 500;
     /** Timeout for the first message, in heartbeats. */
-    private static final int BEATS_TO_ASK = 5;
+    private static final int BEATS_TO_ASK = 20;
     /** Timeout for the RDP connection sequence, in heartbeats. */
-    private static final int BEATS_TO_CONNECT = 45;
+    private static final int BEATS_TO_CONNECT = 180;
     /** Interval between checks that the connection is still allowed, in heartbeats. */
-    private static final int BEATS_TO_CHECK = 5;
+    private static final int BEATS_TO_CHECK = 20;
 
     /** Decides about the connection. Its futures complete on the relay's event loop. */
     public interface Admission {

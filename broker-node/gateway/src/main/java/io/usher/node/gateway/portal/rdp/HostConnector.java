@@ -37,6 +37,8 @@ public final class HostConnector {
     private static final int UNACKNOWLEDGED_MILLIS = 60_000;
     /** The agent's RDP listener waits for its own decision and for xrdp, and admits clients in turn. */
     private static final int ANSWER_SECONDS = 25;
+    /** A TCP proxy accepts a connection first, and closes it within this time if nothing listens behind it. */
+    private static final int PROBE_MILLIS = 1_000;
 
     private static final int CONFIRM_BYTES = 19;
     private static final int NEGOTIATION = 11;
@@ -84,6 +86,19 @@ public final class HostConnector {
                                 : new RelayException(
                                         "host_unreachable",
                                         destination.addresses() + ": " + Sockets.errorMessage(cause))));
+    }
+
+    /** Returns whether a connection to one of the addresses opens and stays open. Sends nothing. */
+    public Future<Boolean> isListening(List<Address> addresses) {
+        return open(addresses)
+                .compose(socket -> {
+                    Promise<Boolean> staysOpen = Promise.promise();
+                    socket.exceptionHandler(staysOpen::tryFail);
+                    socket.closeHandler(closed -> staysOpen.tryComplete(false));
+                    vertx.setTimer(PROBE_MILLIS, timer -> staysOpen.tryComplete(true));
+                    return staysOpen.future().andThen(known -> socket.close());
+                })
+                .otherwise(false);
     }
 
     private Future<NetSocket> open(List<Address> addresses) {

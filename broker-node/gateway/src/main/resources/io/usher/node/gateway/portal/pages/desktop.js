@@ -1,5 +1,5 @@
 // The page of one desktop or application: gets a seat, connects, and comes back until there is a reason to stop.
-import { Refusal, pause } from "./api.js";
+import { Refusal } from "./api.js";
 import { keepDesktopClipboard } from "./clipboard.js";
 import { CRASHED, untilCrash } from "./crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
@@ -7,31 +7,32 @@ import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { isTransferring, transferFiles } from "./files.js";
 import { explainBlackPicture } from "./first-picture.js";
+import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
 import { Opening } from "./opening.js";
+import { AGENT_STOPPED, FINAL, stateAfterAgentStop, whyTheHostClosed } from "./reconnect.js";
+import { backOff } from "./retry.js";
 import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
 import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
 
-// States of a launch after which connecting again would undo what the user or an administrator did.
-const FINAL = ["taken_over", "ending", "ended"];
 // Reasons of an end after which the desktop is probably still there.
-const PASSING = ["changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout"];
+const PASSING = [
+  "changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout", AGENT_STOPPED
+];
 // Reasons for which a Remote Desktop program gets further than the browser.
 const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed"];
 
 // Reasons for which the user has to type a password, on another page.
 const FOR_A_PASSWORD = ["windows_password_needed", "windows_password_refused", "windows_password_expired"];
 
-// So long a host may take to report that a desktop has gone.
-const REPORTED = 3_000;
 // So long a logon is left alone before the desktop takes a size that the window got meanwhile.
 const LOGON = 4_000;
 // Hosts that fail so often in a row are not tried again without the user.
-const HOST_ATTEMPTS = 8;
+const HOST_ATTEMPTS = 14;
 
 let opening = Opening.ofThisPage();
 let onChange = () => {};
@@ -49,6 +50,7 @@ await setUpToolbar(screen, () => onChange());
 setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
 for (;;) {
   const reason = await work().catch(reasonOf);
+  dropPicture();
   const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
   if (!goesOn) {
     await tellEnd(reason);
@@ -74,44 +76,47 @@ function reasonOf(error) {
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
 async function work() {
   let seat = await obtainSeat(opening);
-  for (let failures = 0; ;) {
-    const { reason, wasShown } = await connect(seat);
+  for (let failures = 0, hostFailures = 0, hasAgentStopped = false; ;) {
+    const { reason, wasShown } = await connectAndExplain(seat);
     if (reason === CRASHED) {
       return opening.recoverFromCrash(seat);
     }
-    if (reason === "host_closed" && wasShown) {
-      return whyTheHostClosed(seat);
-    }
-    failures = wasShown ? 0 : failures + Number(reason !== "unreachable");
-    if (!PASSING.includes(reason) || failures === HOST_ATTEMPTS) {
+    failures = wasShown ? 0 : failures + 1;
+    hostFailures = wasShown ? 0 : hostFailures + Number(reason !== "unreachable");
+    hasAgentStopped = wasShown ? reason === AGENT_STOPPED : hasAgentStopped;
+    if (!PASSING.includes(reason) || hostFailures === HOST_ATTEMPTS) {
       return reason;
     }
     if (reason === "changed") {
       showProgress(text("adjusting"));
-      openAhead(LAYOUTS[byId("keyboard").value]);
     } else {
       showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
     }
-    await pause(wasShown ? 0 : 1_000 * Math.max(1, failures));
-    const state = await settledState(seat);
+    if (failures > 0) {
+      await backOff(failures);
+    }
+    const state = await (hasAgentStopped ? stateAfterAgentStop(seat) : settledState(seat));
+    // Only now is a gateway known to answer at the address.
+    openAhead(LAYOUTS[byId("keyboard").value]);
     await opening.refresh(seat);
-    if (FINAL.includes(state)) {
-      return state;
+    if (!state || FINAL.includes(state)) {
+      return state ?? "disconnected";
     }
     if (state === "host_lost" || state === "not_started") {
       opening.sessionLost();
+      dropPicture();
     }
     seat = await seatAfter(seat, state);
   }
 }
 
-// A log-off, another device and an administrator all look the same to the client; the brokers hear of it soon after.
-async function whyTheHostClosed(seat) {
-  showProgress(text("closing"));
-  await settledState(seat, ["connected"], 3 * REPORTED);
-  const state = await settledState(seat, ["disconnected"], REPORTED);
-  await opening.refresh(seat);
-  return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
+async function connectAndExplain(seat) {
+  const end = await connect(seat);
+  if (end.reason === "host_closed" && end.wasShown) {
+    end.reason = await whyTheHostClosed(seat);
+    await opening.refresh(seat);
+  }
+  return end;
 }
 
 // Where users may have several sessions, brokers below feature level 4 give the old one back only once it is free.
@@ -124,24 +129,38 @@ async function seatAfter(seat, state) {
   return obtainSeat(opening);
 }
 
-async function connect({ launch, blocked = [] }) {
-  const settings = () => ({ size: screen.wantedSize(), keyboard: LAYOUTS[byId("keyboard").value] });
-  const used = settings();
-  let wasShown = false;
-  const interruption = new Promise((resolve) => {
-    onChange = () => {
-      if (isTransferring()) {
-        setTimeout(onChange, LOGON);
-      } else if (wasShown && JSON.stringify(settings()) !== JSON.stringify(used)) {
+function settings() {
+  return { size: screen.wantedSize(), keyboard: LAYOUTS[byId("keyboard").value] };
+}
+
+// Resolves when the desktop needs other settings. While no broker answers, there would be no way back to it.
+function settingsChanged(used, seat, isShown) {
+  let timer;
+  return new Promise((resolve) => {
+    onChange = async () => {
+      if (!isShown() || JSON.stringify(settings()) === JSON.stringify(used)) {
+        return;
+      }
+      if (await opening.refresh(seat) && !isTransferring()) {
         resolve("changed");
+      } else {
+        clearTimeout(timer);
+        timer = setTimeout(onChange, LOGON);
       }
     };
   });
+}
+
+async function connect({ launch, blocked = [] }) {
+  const used = settings();
+  let picture;
   const connection = new AbortController();
+  const isShown = () => picture !== undefined && !connection.signal.aborted;
+  const changed = settingsChanged(used, { launch }, isShown);
   const switched = new Promise((resolve) => connection.signal.addEventListener("abort", () => resolve("switched")));
-  const onConnected = ({ files, canvas, lacksFuse, lacksSound }) => {
-    wasShown = true;
-    transferFiles(files, { blocked, hasFuse: !lacksFuse, onClipboard: keepDesktopClipboard }, connection.signal);
+  const onConnected = ({ files, canvas, painted, ended, lacksFuse, lacksSound }) => {
+    picture = canvas;
+    transferFiles(files, { blocked, hasFuse: !lacksFuse, onClipboard: keepDesktopClipboard }, ended);
     showMissingSound(lacksSound);
     if (!opening.session) {
       explainBlackPicture(canvas, connection.signal);
@@ -151,15 +170,24 @@ async function connect({ launch, blocked = [] }) {
       connection.abort();
       opening = Opening.ofLink(link);
     };
-    lift();
-    screen.focusNewScreen();
+    awaitReplacement(painted).then(() => isShown() && reveal());
     setTimeout(onChange, LOGON);
   };
+  const isReplaceable = () => isShown() && !isTransferring();
   const reason = await untilCrash(() => screen.showDesktop(
-    { ...used, launch, onConnected, interruption: Promise.race([interruption, switched]) }));
+    { ...used, launch, onConnected, isReplaceable, interruption: Promise.race([changed, switched]) }));
   onSwitch = undefined;
   connection.abort();
-  return { reason, wasShown };
+  if (picture && reason !== "changed") {
+    keepPicture(picture);
+  }
+  return { reason, wasShown: picture !== undefined };
+}
+
+function reveal() {
+  dropPicture();
+  lift();
+  screen.focusNewScreen();
 }
 
 // Resolves when the user wants to connect again.

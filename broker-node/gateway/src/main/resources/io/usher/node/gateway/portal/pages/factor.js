@@ -1,7 +1,9 @@
 // The page after the password: showing a second factor, or enrolling one.
-import { Refusal, call } from "./api.js";
+import { Refusal } from "./api.js";
 import { setTitle, showMessage } from "./branding.js";
+import { withFailover } from "./retry.js";
 import { problem, text, translatePage } from "./texts.js";
+import { watchedCall } from "./watched-call.js";
 
 /**
  * What the sign-in can show or enroll.
@@ -24,9 +26,10 @@ const link = sessionStorage.getItem("enroll") ?? "";
 const browserHasPasskeys = Boolean(globalThis.PublicKeyCredential?.parseRequestOptionsFromJSON);
 
 let isEnrolling = false;
+let isNeeded = false;
 
 /** @type {(name: string, request?: object) => Promise<any>} */
-const ask = (name, request = {}) => call(`factor/${name}`, { ...request, link });
+const ask = (name, request = {}) => withFailover(() => watchedCall(`factor/${name}`, { ...request, link }));
 
 function leave() {
   sessionStorage.removeItem("enroll");
@@ -67,6 +70,7 @@ async function start() {
     leave();
     return;
   }
+  isNeeded = options.needed;
   isEnrolling = options.mayEnroll;
   const offersPasskey = browserHasPasskeys && (isEnrolling ? options.passkeysPossible : options.hasPasskey);
   const offersCode = !isEnrolling && options.hasTotp;
@@ -92,7 +96,12 @@ async function start() {
 
 /** @param {{code: string} | {passkey: string}} answer */
 async function send(answer) {
-  await ask(isEnrolling ? "enroll" : "verify", answer);
+  await ask(isEnrolling ? "enroll" : "verify", answer).catch(async (error) => {
+    // An answer counts once. If only the response to it was lost, its repetition is refused but the user is in.
+    if (!isNeeded || error.isTemporary || (await ask("options")).needed) {
+      throw error;
+    }
+  });
   if (!isEnrolling && moreInput.checked) {
     await start();
   } else {

@@ -6,6 +6,7 @@ const INTERVAL = 250;
 // After that the picture is probably meant to be black.
 const MAX_LOOKS = 120;
 const SAMPLE = 16;
+const FIRST_INTERVAL = 20;
 
 /**
  * Says that the session is starting for as long as its picture is black.
@@ -19,6 +20,17 @@ export async function explainBlackPicture(canvas, ended) {
     await pause(INTERVAL);
   }
   required("starting").hidden = true;
+}
+
+/**
+ * Resolves when the host has painted something, or the connection has ended.
+ * @param {HTMLCanvasElement} canvas
+ * @param {AbortSignal} ended
+ */
+export async function awaitPicture(canvas, ended) {
+  for (let looks = 0; looks < MAX_LOOKS && !ended.aborted && isBlack(canvas); looks++) {
+    await pause(Math.min(FIRST_INTERVAL * (1 + looks / 4), INTERVAL));
+  }
 }
 
 /** @param {HTMLCanvasElement} canvas */

@@ -4,6 +4,7 @@ import { refreshBranding, setTitle, showMessage } from "./branding.js";
 import { byId, element } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { signInWithPassword } from "./new-password.js";
+import { withFailover } from "./retry.js";
 import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
 import { favourites, showMenu } from "./tile-menu.js";
 import { matching, sections } from "./tiles.js";
@@ -73,7 +74,7 @@ function goOn() {
 }
 
 async function loadTiles() {
-  const answer = await call("tiles");
+  const answer = await (tiles ? call("tiles") : withFailover(() => call("tiles")));
   if (new Refusal(byId("problem").dataset.code).isTemporary) {
     tell();
   }
@@ -152,7 +153,7 @@ async function start() {
   if (token) {
     await attempt(() => call("sign-in-link", { token }));
   }
-  const found = await call("visitor");
+  const found = await withFailover(() => call("visitor"));
   if (found.user !== undefined && query.get("problem")?.startsWith("provider_")) {
     tell();
   }

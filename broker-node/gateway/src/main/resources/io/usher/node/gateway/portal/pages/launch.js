@@ -1,29 +1,24 @@
 // Gets a seat from the gateway, and asks what has become of it. Both go on asking while gateway or brokers are away.
-import { Refusal, call, pause } from "./api.js";
+import { call, pause } from "./api.js";
 import { showProgress } from "./curtain.js";
+import { retry } from "./retry.js";
 import { text } from "./texts.js";
+import { watchedCall } from "./watched-call.js";
 
 // Longer than a gateway waits for brokers or for a change in the queue.
 const PATIENCE = 25_000;
-const LONGEST_PAUSE = 5_000;
+// Behind a load balancer, a pooled connection to a dead gateway never answers. Later attempts wait longer.
+const FIRST_READ_TIMEOUT = 3_000;
 // Longer than a gateway takes to restart, or an address to move.
 const LONG_AWAY = 30_000;
+const UNKNOWN_POSITION = -1;
 
-async function insist(name, request) {
-  const begun = performance.now();
-  for (let wait = 250; ; wait = Math.min(2 * wait, LONGEST_PAUSE)) {
-    try {
-      return await call(name, request, PATIENCE);
-    } catch (error) {
-      if (!(error instanceof Refusal && error.isTemporary)) {
-        throw error;
-      }
-      const isGone = error.code === "unreachable" && performance.now() - begun > LONG_AWAY;
-      showProgress(text("interrupted"), text(isGone ? "stillTrying" : "comingBack"));
-      // By chance, so that the tabs of a whole office do not ask at the same moment.
-      await pause(wait * (0.5 + Math.random()));
-    }
-  }
+function insist(attempt) {
+  return retry(attempt, ({ code }, elapsed) => {
+    const isGone = code === "unreachable" && elapsed > LONG_AWAY;
+    showProgress(text("interrupted"), text(isGone ? "stillTrying" : "comingBack"));
+    return true;
+  });
 }
 
 function showWait({ position, machine }, kind) {
@@ -36,7 +31,7 @@ function showWait({ position, machine }, kind) {
 
 // Resolves with the launch and its session, after waiting in the queue if need be.
 export async function obtainSeat(opening) {
-  let answer = await insist("launch", opening.request());
+  let answer = await insist(() => call("launch", opening.request(), PATIENCE));
   opening.describe(answer);
   const { kind } = answer;
   const leave = () => answer.place && fetch("api/leave-queue", {
@@ -45,8 +40,13 @@ export async function obtainSeat(opening) {
   addEventListener("pagehide", leave);
   try {
     while (answer.place) {
-      showWait(answer, kind);
-      answer = await insist("wait", answer);
+      if (answer.position !== UNKNOWN_POSITION) {
+        showWait(answer, kind);
+      }
+      let attempts = 0;
+      // After an interruption no position is shown, and the gateway tells it at once.
+      answer = await insist(() =>
+        watchedCall("wait", attempts++ ? { ...answer, position: UNKNOWN_POSITION } : answer, PATIENCE));
     }
     opening.assigned(answer);
     return answer;
@@ -58,12 +58,13 @@ export async function obtainSeat(opening) {
 // The state of a launch, as soon as it is none of those that are passing, or when the time is up.
 export async function settledState({ launch }, passing = [], milliseconds = 0) {
   let end;
-  for (;;) {
-    const { state } = await insist("launch-state", { launch });
+  for (let polls = 1; ; polls++) {
+    const { state } = await insist((elapsed) =>
+      call("launch-state", { launch }, Math.min(FIRST_READ_TIMEOUT + elapsed, PATIENCE)));
     end ??= performance.now() + milliseconds;
     if (!passing.includes(state) || performance.now() >= end) {
       return state;
     }
-    await pause(250);
+    await pause(Math.min(250 + 10 * polls, 2_000));
   }
 }

@@ -1,7 +1,9 @@
 // Signing in with a password that turns out to have expired.
-import { Refusal, call } from "./api.js";
+import { Refusal } from "./api.js";
 import { required } from "./elements.js";
+import { withFailover } from "./retry.js";
 import { text } from "./texts.js";
+import { watchedCall } from "./watched-call.js";
 
 /**
  * Signs in, after asking for a new password if that is needed. Resolves with the gateway's answer.
@@ -9,7 +11,7 @@ import { text } from "./texts.js";
  */
 export async function signInWithPassword(credentials) {
   try {
-    return await call("sign-in", credentials);
+    return await withFailover(() => watchedCall("sign-in", credentials));
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== "password_expired") {
       throw error;
@@ -37,7 +39,8 @@ async function changePassword(form, credentials) {
       continue;
     }
     try {
-      return await call("sign-in", { ...credentials, newPassword });
+      // Not repeated: the old password may no longer be valid.
+      return await watchedCall("sign-in", { ...credentials, newPassword });
     } catch (error) {
       if (!(error instanceof Refusal) || error.code !== "new_password_refused") {
         throw error;

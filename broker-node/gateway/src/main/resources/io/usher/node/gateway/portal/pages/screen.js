@@ -1,6 +1,8 @@
 // The RDP client: one connection after the other, drawn into one element.
 import { pause } from "./api.js";
 import { byId } from "./dom.js";
+import { awaitPicture } from "./first-picture.js";
+import { HeldInput } from "./held-input.js";
 import { nextSocket } from "./socket.js";
 import {
   Backend, RdpFileTransferProvider, enableCredssp, init, outboundMessageSizeLimit, printJobStreamCallbacks
@@ -26,6 +28,7 @@ class Files extends RdpFileTransferProvider {
   }
 }
 
+const heldInput = new HeldInput();
 const loaded = init("WARN");
 const view = document.createElement("iron-remote-desktop");
 // Reading the clipboard without permission would make the browser ask a question that nothing explains.
@@ -50,7 +53,7 @@ async function awaitClipboardSetUp() {
 async function createClient() {
   view.setAttribute("scale", "fit");
   view.setAttribute("flexcenter", "true");
-  view.module = Backend;
+  view.module = { ...Backend, DeviceEvent: heldInput.observe(Backend.DeviceEvent) };
   const ready = new Promise((resolve) => view.addEventListener("ready", ({ detail }) => {
     detail.irgUserInteraction.setEnableAutoClipboard(followsClipboard);
     resolve(detail.irgUserInteraction);
@@ -107,10 +110,10 @@ export function wantedSize() {
  * Shows a desktop until its connection ends, or until "interruption" resolves, and resolves with the reason. The
  * gateway puts in name and password, and chooses the host.
  */
-export async function showDesktop({ launch, keyboard, size, onConnected, interruption }) {
+export async function showDesktop({ launch, keyboard, size, onConnected, interruption, isReplaceable = () => false }) {
   await clipboardSetUp;
   const connection = { files: client.enableFileTransfer(new Files()), canvas: view.shadowRoot.querySelector("canvas") };
-  const socket = nextSocket(keyboard, (host) => Object.assign(connection, host));
+  const socket = nextSocket(keyboard, (host) => Object.assign(connection, host), isReplaceable);
   const config = client.configBuilder()
     .withUsername("user").withPassword("none").withDestination("host")
     .withProxyAddress(socket.url).withAuthToken(launch).withDesktopSize(size)
@@ -118,9 +121,22 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     // For sound: see sound-channel.js.
     .withExtension(printJobStreamCallbacks({ onJobData() {}, onJobComplete() {} }))
     .build();
+  const ended = new AbortController();
   // The client would find out by polling that its socket is open.
-  const running = socket.opened.then(() => run(config, () => onConnected(connection)));
+  const running = socket.opened.then(() => run(config, () => {
+    const painted = awaitPicture(connection.canvas, ended.signal);
+    // xrdp discards input until it has reached the desktop.
+    painted.then(() => ended.signal.aborted || heldInput.takeReleases().forEach(socket.send));
+    onConnected({ ...connection, painted, ended: ended.signal });
+  }));
   const reason = await Promise.race([socket.ended, running, interruption]);
+  // Before the shutdown, which would make an interrupted transfer look like a failed one.
+  ended.abort();
+  heldInput.connectionEnded();
+  if (session) {
+    // The element goes on passing input to a session that has ended, which would throw.
+    session.applyInputs = session.releaseAllInputs = session.synchronizeLockKeys = () => {};
+  }
   if (shown === config) {
     shown = undefined;
     client.shutdown();

@@ -1,15 +1,14 @@
 /*
  * Watches the WebSocket of the RDP client. The gateway sends texts between the binary messages of RDP: an empty one
- * every two seconds, a JSON object about the host, and at the end the reason. The client opens its socket itself and
+ * twice a second, a JSON object about the host, and at the end the reason. The client opens its socket itself and
  * knows nothing of these texts or of sound, so its class of sockets hands it one that takes them out.
  */
 import { crashed } from "./crash.js";
 import { HostStream } from "./host-stream.js";
+import { watchLiveness } from "./liveness.js";
 import { SoundChannel } from "./sound-channel.js";
 import { play } from "./speaker.js";
 
-// Four heartbeats.
-const SILENCE = 8_000;
 // Half of the time that the gateway waits for a first message.
 const UNUSED = 5_000;
 
@@ -33,7 +32,7 @@ export function openAhead(keyboard) {
  * Provides the socket of the client's next connection. "ended" resolves with the gateway's reason, or "unreachable"
  * without one.
  */
-export function nextSocket(keyboard, onHost) {
+export function nextSocket(keyboard, onHost, isReplaceable) {
   if (ahead?.url !== address(keyboard) || ahead.readyState > NativeWebSocket.OPEN) {
     openAhead(keyboard);
   }
@@ -41,14 +40,14 @@ export function nextSocket(keyboard, onHost) {
   ahead = undefined;
   const opened = new Promise((resolve) =>
     socket.readyState === NativeWebSocket.OPEN ? resolve() : socket.addEventListener("open", resolve));
-  const ended = new Promise((resolve) => watch(socket, resolve, onHost));
+  const ended = new Promise((resolve) => watch(socket, resolve, onHost, isReplaceable));
   takeSoundOut(socket);
   globalThis.WebSocket = class extends NativeWebSocket {
     constructor() {
       return socket;
     }
   };
-  return { url: socket.url, opened, ended };
+  return { url: socket.url, opened, ended, send: (packet) => socket.send(packet) };
 }
 
 function takeSoundOut(socket) {
@@ -69,26 +68,15 @@ function takeSoundOut(socket) {
   });
 }
 
-function watch(socket, ended, onHost) {
-  let heard = performance.now();
-  let looked = heard;
-  const watchdog = setInterval(() => {
-    const now = performance.now();
-    // After the page itself stood still, messages may wait to be delivered.
-    if (now - looked < SILENCE / 2 && now - heard > SILENCE) {
-      end("unreachable");
-    }
-    looked = now;
-  }, 1_000);
+function watch(socket, ended, onHost, isReplaceable) {
+  watchLiveness(socket, () => end("unreachable"), isReplaceable);
   function end(reason) {
-    clearInterval(watchdog);
     ended(reason);
     socket.close();
   }
   crashed.then(end);
   socket.addEventListener("close", () => end("unreachable"));
   socket.addEventListener("message", (event) => {
-    heard = performance.now();
     if (typeof event.data === "string") {
       event.stopImmediatePropagation();
       if (event.data.startsWith("{")) {

@@ -1,0 +1,59 @@
+// Decides whether the page returns to its session after a connection has ended.
+import { Refusal, call } from "./api.js";
+import { showProgress } from "./curtain.js";
+import { settledState } from "./launch.js";
+import { text } from "./texts.js";
+
+/** States of a launch after which connecting again would undo what the user or an administrator did. */
+export const FINAL = ["taken_over", "ending", "ended"];
+/** The reason for a connection that went away together with the host's agent. */
+export const AGENT_STOPPED = "agent_stopped";
+
+// How long a host may take to report that a desktop has gone.
+const REPORT_DELAY = 3_000;
+const PROBE_TIMEOUT = 10_000;
+// An upgrade can take longer than the brokers need to declare the host lost.
+const MAX_AGENT_DOWNTIME = 120_000;
+
+/**
+ * A logoff, another device, an administrator and a restart of the agent all look the same to the client. The brokers
+ * soon hear of the first three, and only the last one takes the agent's RDP listener away.
+ * @param {{ launch: string }} seat
+ * @returns {Promise<string>}
+ */
+export async function whyTheHostClosed(seat) {
+  showProgress(text("closing"));
+  if (FINAL.includes(await settledState(seat)) || await isHostListening(seat)) {
+    await settledState(seat, ["connected"], 3 * REPORT_DELAY);
+    const state = await settledState(seat, ["disconnected"], REPORT_DELAY);
+    return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
+  }
+  return AGENT_STOPPED;
+}
+
+/**
+ * Returns the state of a launch whose agent has stopped. A host that stays away may have been shut down on purpose, so
+ * it is for the user to ask for a new session: the result is then undefined.
+ * @param {{ launch: string }} seat
+ * @returns {Promise<string | undefined>}
+ */
+export async function stateAfterAgentStop(seat) {
+  const state = await settledState(seat, ["host_lost"], MAX_AGENT_DOWNTIME);
+  return state === "host_lost" || state === "not_started" ? undefined : state;
+}
+
+/**
+ * In doubt it is, since an administrator's disconnect must hold. Gateways of earlier releases refuse the call.
+ * @param {{ launch: string }} seat
+ */
+async function isHostListening({ launch }) {
+  try {
+    return (await call("probe-host", { launch }, PROBE_TIMEOUT)).listening;
+  } catch (error) {
+    if (!(error instanceof Refusal)) {
+      throw error;
+    }
+    console.warn("could not probe the host:", error.code);
+    return true;
+  }
+}
