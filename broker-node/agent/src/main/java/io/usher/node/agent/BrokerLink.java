@@ -7,6 +7,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.usher.core.model.host.HostId;
 import io.usher.node.ticket.BrokerKey;
+import io.usher.node.wire.LivenessProbe;
 import io.usher.proto.v1.AgentServiceGrpc;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
@@ -32,6 +33,9 @@ final class BrokerLink {
     private Optional<ClientCallStreamObserver<ConnectRequest>> stream = Optional.empty();
     private boolean isOver;
 
+    /** Empty until the broker serves the host: leaving a broker that is busy with registrations only adds to them. */
+    private volatile Optional<Duration> probeInterval = Optional.empty();
+
     BrokerLink(String broker, Executor loop, Consumer<ConnectResponse> heard, Consumer<Throwable> ended) {
         this.broker = broker;
         this.loop = loop;
@@ -40,7 +44,9 @@ final class BrokerLink {
     }
 
     void open(ManagedChannel channel) {
-        AgentServiceGrpc.newStub(channel).connect(new Receiver());
+        AgentServiceGrpc.newStub(channel)
+                .withOption(LivenessProbe.INTERVAL, () -> probeInterval)
+                .connect(new Receiver());
     }
 
     String broker() {
@@ -112,6 +118,11 @@ final class BrokerLink {
 
         @Override
         public void onNext(ConnectResponse message) {
+            if (message.hasLeaseRenewed()) {
+                probeInterval = Optional.of(message.getLeaseRenewed())
+                        .filter(ConnectResponse.LeaseRenewed::hasProbeInterval)
+                        .map(renewal -> Pings.duration(renewal.getProbeInterval()));
+            }
             loop.execute(() -> {
                 if (!isOver) {
                     heard.accept(message);

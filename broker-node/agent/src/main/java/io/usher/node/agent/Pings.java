@@ -147,7 +147,7 @@ final class Pings {
         return inventories.isTaken() && !redemptions.isAnyUnreported();
     }
 
-    private static Duration duration(com.google.protobuf.Duration duration) {
+    static Duration duration(com.google.protobuf.Duration duration) {
         return Duration.ofSeconds(duration.getSeconds(), duration.getNanos());
     }
 }

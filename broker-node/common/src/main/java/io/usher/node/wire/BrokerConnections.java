@@ -5,6 +5,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.usher.client.SiteClient;
 import io.usher.node.tls.ConnectionWatch;
 import java.time.Duration;
@@ -31,16 +32,21 @@ public final class BrokerConnections implements AutoCloseable {
     /** More brokers than an agent knows at a time, since the brokers of a site may all be replaced over the years. */
     public static final int MAX = 128;
 
-    private final Function<String, ManagedChannel> opener;
+    private final Opener opener;
     private final Predicate<String> reachable;
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
 
-    /** Creates a pool with any kind of connection. */
-    public BrokerConnections(Function<String, ManagedChannel> opener) {
-        this(opener, broker -> true);
+    private interface Opener {
+        /** @param probeInterval the default for {@link LivenessProbe#INTERVAL} */
+        ManagedChannel open(String broker, Optional<Duration> probeInterval);
     }
 
-    private BrokerConnections(Function<String, ManagedChannel> opener, Predicate<String> reachable) {
+    /** Creates a pool with any kind of connection. */
+    public BrokerConnections(Function<String, ManagedChannel> opener) {
+        this((broker, probeInterval) -> opener.apply(broker), broker -> true);
+    }
+
+    private BrokerConnections(Opener opener, Predicate<String> reachable) {
         this.opener = opener;
         this.reachable = reachable;
     }
@@ -59,15 +65,16 @@ public final class BrokerConnections implements AutoCloseable {
             ConnectionWatch certificates,
             List<ClientInterceptor> marks,
             Predicate<String> reachable) {
-        return new BrokerConnections(
-                address -> WatchedChannel.of(
-                        Grpc.newChannelBuilder(address, credentials)
-                                .intercept(marks)
-                                .maxInboundMessageSize(MAXIMUM_MESSAGE_BYTES)
-                                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                                .userAgent(program),
-                        certificates),
-                reachable);
+        Opener opener = (address, probeInterval) -> {
+            ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(address, credentials)
+                    .intercept(marks)
+                    .maxInboundMessageSize(MAXIMUM_MESSAGE_BYTES)
+                    .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                    .userAgent(program);
+            return LivenessProbe.builtBy(
+                    probe -> WatchedChannel.of(builder.intercept(probe), certificates), probeInterval);
+        };
+        return new BrokerConnections(opener, reachable);
     }
 
     /** Whether an address that a broker announced may be used. */
@@ -84,7 +91,7 @@ public final class BrokerConnections implements AutoCloseable {
      */
     public SiteClient client(List<String> brokers, Duration timeout) {
         return SiteClient.to(brokers.toArray(String[]::new))
-                .channels(opener)
+                .channels(broker -> opener.open(broker, Optional.of(LivenessProbe.MIN_INTERVAL)))
                 .discoverBrokers(reachable)
                 .retryUntilTimeout()
                 .timeout(timeout)
@@ -96,7 +103,7 @@ public final class BrokerConnections implements AutoCloseable {
         if (!channels.containsKey(broker) && channels.size() >= MAX) {
             closeUnused();
         }
-        ManagedChannel channel = channels.computeIfAbsent(broker, opener);
+        ManagedChannel channel = channels.computeIfAbsent(broker, address -> opener.open(address, Optional.empty()));
         channel.resetConnectBackoff();
         return channel;
     }

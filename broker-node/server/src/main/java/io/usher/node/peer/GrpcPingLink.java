@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Sends pings to the primary over gRPC. Thread-safe. */
 public final class GrpcPingLink implements PingLink {
+    private static final Executor LATER = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final Supplier<Optional<Peer>> primary;
     private final PeerChannels channels;
@@ -32,13 +35,24 @@ public final class GrpcPingLink implements PingLink {
         if (target.isEmpty()) {
             return noPrimary("this broker knows of no other broker that is the primary");
         }
-        return GrpcPeerLink.shared(
+        CompletableFuture<PingHostsResponse> call = GrpcPeerLink.shared(
                         () -> channels.stub(target.get(), deadline.remaining().toMillis())
                                 .pingHosts(PingMessages.request(pings)))
-                .handle((response, broken) -> broken == null
+                .toCompletableFuture();
+        abandonWhenReplaced(target.get(), call);
+        return call.handle((response, broken) -> broken == null
                         ? answers(response, pings.size())
                         : noPrimary("the last known primary cannot be reached"))
                 .thenCompose(answers -> answers);
+    }
+
+    /** An agent's next messages, such as a user's ticket, wait behind its ping. */
+    private void abandonWhenReplaced(Peer asked, CompletableFuture<?> call) {
+        if (!primary.get().equals(Optional.of(asked))) {
+            call.cancel(false);
+        } else if (!call.isDone()) {
+            LATER.execute(() -> abandonWhenReplaced(asked, call));
+        }
     }
 
     private static CompletionStage<List<PingAnswer>> answers(PingHostsResponse response, int expected) {

@@ -1,6 +1,9 @@
 package io.usher.node.primary;
 
+import com.google.common.collect.Comparators;
+import io.usher.node.wire.LivenessProbe;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How often agents ping.
@@ -14,6 +17,12 @@ public record PingSchedule(Duration baseInterval) {
 
     /** Pings of all agents together, as long as the lease allows: thousands of hosts must not keep the primary busy. */
     private static final int PINGS_PER_SECOND = 1000;
+
+    /** Liveness probes of all agents of one broker together. */
+    private static final int PROBES_PER_SECOND = 250;
+
+    /** Rarer probes would notice a lost broker no sooner than pings do. */
+    private static final Duration MAX_PROBE_INTERVAL = Duration.ofSeconds(2);
 
     public PingSchedule {
         if (baseInterval.compareTo(Duration.ofMillis(100)) < 0 || baseInterval.compareTo(Duration.ofMinutes(1)) > 0) {
@@ -31,5 +40,12 @@ public record PingSchedule(Duration baseInterval) {
         Duration bearable = Duration.ofSeconds(1).multipliedBy(hosts).dividedBy(PINGS_PER_SECOND);
         Duration wanted = baseInterval.compareTo(bearable) > 0 ? baseInterval : bearable;
         return share.compareTo(wanted) < 0 ? share : wanted;
+    }
+
+    /** How often each of so many agents may probe their broker; empty if they are too many. */
+    public static Optional<Duration> probeInterval(int agents) {
+        Duration share = Duration.ofSeconds(agents).dividedBy(PROBES_PER_SECOND);
+        return Optional.of(Comparators.max(share, LivenessProbe.MIN_INTERVAL))
+                .filter(interval -> interval.compareTo(MAX_PROBE_INTERVAL) <= 0);
     }
 }

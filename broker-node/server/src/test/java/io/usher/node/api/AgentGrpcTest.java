@@ -183,6 +183,7 @@ class AgentGrpcTest {
 
         ConnectResponse.LeaseRenewed renewed =
                 agent.last(MessageCase.LEASE_RENEWED).getLeaseRenewed();
+        assertThat(renewed.hasProbeInterval()).isTrue();
         assertThat(renewed.getSequence()).isEqualTo(17);
         assertThat(renewed.getHostLease().getSeconds()).isEqualTo(8);
         assertThat(Timestamps.toMillis(renewed.getLogTime())).isEqualTo(5);

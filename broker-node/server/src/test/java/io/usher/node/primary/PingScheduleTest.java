@@ -20,4 +20,11 @@ class PingScheduleTest {
         assertThat(schedule.interval(Duration.ofMinutes(1), 100)).isEqualTo(Duration.ofSeconds(2));
         assertThat(schedule.interval(Duration.ofMinutes(1), 10_000)).isEqualTo(Duration.ofSeconds(10));
     }
+
+    @Test
+    void agentsProbeLessOftenTheMoreTheyAre() {
+        assertThat(PingSchedule.probeInterval(1)).contains(Duration.ofMillis(300));
+        assertThat(PingSchedule.probeInterval(250)).contains(Duration.ofSeconds(1));
+        assertThat(PingSchedule.probeInterval(3_000)).isEmpty();
+    }
 }

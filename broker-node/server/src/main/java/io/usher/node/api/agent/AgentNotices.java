@@ -70,6 +70,10 @@ public final class AgentNotices implements AutoCloseable {
         streams.remove(host, stream);
     }
 
+    int agentCount() {
+        return streams.size();
+    }
+
     /** Returns the questions to a host's agent, if it is connected to this broker. */
     Optional<OpenQuestions> questionsTo(HostId host) {
         return Optional.ofNullable(streams.get(host))

@@ -23,6 +23,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.AgentMapping;
 import io.usher.node.primary.PingAnswer;
+import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.ticket.HostKey;
@@ -284,8 +285,10 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         calls.open(TIMEOUT).deadline())
                 .thenAccept(answer -> {
                     if (answer instanceof PingAnswer.Renewed renewed) {
+                        Optional<Duration> probeInterval =
+                                PingSchedule.probeInterval(agents.notices().agentCount());
                         send(ConnectResponse.newBuilder()
-                                .setLeaseRenewed(AgentMapping.toProto(renewed, ping.getSequence()))
+                                .setLeaseRenewed(AgentMapping.toProto(renewed, ping.getSequence(), probeInterval))
                                 .build());
                     } else if (answer instanceof PingAnswer.RegisterAgain again) {
                         haveRegister(Refusal.of(again.reason(), "host", speaker.host()));

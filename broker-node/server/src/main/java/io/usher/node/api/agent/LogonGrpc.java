@@ -29,7 +29,6 @@ import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
-import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.EndOwnSessionResponse;
 import io.usher.proto.v1.ErrorReason;
@@ -193,7 +192,11 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                     .thenCompose(found -> {
                         LogonPermit permit = found.value();
                         Session session = permit.session(id);
-                        return askAll(brokers.get(), session.host(), permit.question(session, request), call.deadline())
+                        return AgentSearch.ask(
+                                        brokers.get(),
+                                        session.host(),
+                                        permit.question(session, request),
+                                        call.deadline())
                                 .thenApply(answer -> prepared(session.host(), answer))
                                 .thenCompose(logon -> permit.isRecorded()
                                         ? recorded(call, id, logon)
@@ -208,26 +211,6 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
         return call.submit(
                         new RecordLogon(id, portal, !logon.getOneTimePassword().isEmpty()), "")
                 .thenApply(committed -> logon);
-    }
-
-    /**
-     * Asks all brokers at once, since one may still hold a stream that the agent has left. Asking twice is harmless.
-     */
-    static CompletionStage<Answer> askAll(
-            List<BrokerAgents> brokers, HostId host, Question question, Deadline deadline) {
-        CompletableFuture<Optional<Answer>> first = new CompletableFuture<>();
-        CompletionStage<Optional<Answer>> any = CompletableFuture.completedFuture(Optional.empty());
-        for (BrokerAgents broker : brokers) {
-            CompletionStage<Optional<Answer>> asked = broker.ask(host, question).thenApply(answer -> {
-                if (answer.filter(reply -> reply.getOutcome() == Outcome.OUTCOME_DONE)
-                        .isPresent()) {
-                    first.complete(answer);
-                }
-                return answer;
-            });
-            any = any.thenCombine(asked, (one, other) -> one.or(() -> other));
-        }
-        return within(deadline, first.applyToEither(any, answer -> answer));
     }
 
     private static PrepareLogonResponse prepared(HostId host, Answer answer) {

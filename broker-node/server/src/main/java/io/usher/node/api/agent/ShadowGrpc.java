@@ -78,7 +78,7 @@ public final class ShadowGrpc extends ShadowServiceGrpc.ShadowServiceImplBase {
             throw cannotShadow(id, target.obstacle().get());
         }
         Question asked = Question.newBuilder().setShadow(question).build();
-        return LogonGrpc.askAll(brokers.get(), target.host(), asked, call.deadline())
+        return AgentSearch.ask(brokers.get(), target.host(), asked, call.deadline())
                 .thenApply(answer -> result(id, target.host(), answer))
                 .thenCompose(answer -> recorded(call, id, question, answer))
                 .thenApply(response -> response.toBuilder()

@@ -279,11 +279,13 @@ public final class AgentMapping {
     }
 
     /** Answers a ping. */
-    public static ConnectResponse.LeaseRenewed toProto(PingAnswer.Renewed renewed, long sequence) {
-        return ConnectResponse.LeaseRenewed.newBuilder()
+    public static ConnectResponse.LeaseRenewed toProto(
+            PingAnswer.Renewed renewed, long sequence, Optional<Duration> probeInterval) {
+        ConnectResponse.LeaseRenewed.Builder message = ConnectResponse.LeaseRenewed.newBuilder()
                 .setSequence(sequence)
                 .setLogTime(Times.of(renewed.time()))
-                .setHostLease(Times.of(renewed.hostLease()))
-                .build();
+                .setHostLease(Times.of(renewed.hostLease()));
+        probeInterval.ifPresent(interval -> message.setProbeInterval(Times.of(interval)));
+        return message.build();
     }
 }
