@@ -4,9 +4,6 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.server.Health;
 import io.usher.node.api.server.ServiceGate;
-import io.usher.node.primary.PreferredLead;
-import io.usher.node.primary.Reachability;
-import io.usher.node.primary.ReachableLead;
 import io.usher.node.primary.VoterReconciler;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -14,27 +11,20 @@ import io.usher.node.replication.LeaderPreference;
 import io.usher.node.replication.raft.Replication;
 import java.time.Duration;
 
-/** The periodic tasks of a broker: monitors, log levels, choice of the primary, and choice of the voters. */
+/** The periodic tasks of a broker: monitors, log levels, and choice of the voters. */
 final class BackgroundTasks {
 
     private static final Duration HEALTH_TICK = Duration.ofMillis(200);
-    private static final Duration LEAD_TICK = Duration.ofMillis(500);
+    static final Duration LEAD_TICK = Duration.ofMillis(500);
 
     private BackgroundTasks() {}
 
-    static void begin(
-            BrokerThreads threads,
-            Replication replication,
-            Reachability.Probes probes,
-            ServiceGate gate,
-            Health health) {
+    static void begin(BrokerThreads threads, Replication replication, ServiceGate gate, Health health) {
+
         BrokerId self = replication.control().self();
         threads.repeat(HEALTH_TICK, () -> tell(health, replication));
         threads.repeat(HEALTH_TICK, () -> tell(gate, health, replication, self));
-        Reachability reachability = new Reachability(replication.control(), probes);
-        threads.repeat(ReachableLead.TICK, new ReachableLead(replication, replication.control(), reachability)::tick);
-        PreferredLead lead = new PreferredLead(replication, replication.control(), reachability, System::nanoTime);
-        threads.repeat(LEAD_TICK, lead::tick);
+
         VoterReconciler votes = new VoterReconciler(replication, replication.control(), System::nanoTime);
         threads.repeat(LEAD_TICK, votes::tick);
     }

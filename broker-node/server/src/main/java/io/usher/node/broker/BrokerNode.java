@@ -56,6 +56,8 @@ public final class BrokerNode implements AutoCloseable {
     private final CloseStack parts = new CloseStack();
     private final CompletableFuture<BrokerExit> exit = new CompletableFuture<>();
 
+    private volatile Runnable resign = () -> {};
+
     private BrokerNode() {}
 
     /**
@@ -127,15 +129,21 @@ public final class BrokerNode implements AutoCloseable {
         RoutedHostPings pings =
                 new RoutedHostPings(duties, new GrpcPingLink(replication::otherPrimary, channels), threads.timer());
         BrokerKey key = BrokerKey.in(config.storage().directory());
+
         BrokerServices.Foundation foundation = new BrokerServices.Foundation(
                 config, common, replication, belonging, feed, arrivals, duties, pings, channels, key, record);
-        new BrokerServices(settings, foundation, threads, parts).serve();
+        serve(new BrokerServices(settings, foundation, threads, parts));
         BackgroundTasks.log(threads, site, replication, common.logging());
         NotificationWiring.begin(config, replication, threads);
         enter(config, replication, key, threads);
         threads.repeat(BELONGING_TICK, () -> belonging.tick(replication));
         threads.repeat(VOTE_TICK, () -> noticeLostVote(replication));
         warn(config, OwnReplica.of(replication, belonging, arrivals, record, config));
+    }
+
+    private void serve(BrokerServices services) throws IOException {
+        services.serve();
+        resign = services::resign;
     }
 
     private static ServerSettings settings(ServerConfig config, boolean longTimeouts) {
@@ -217,6 +225,12 @@ public final class BrokerNode implements AutoCloseable {
                 BuildVersion.text());
         BooleanSupplier isLed = () -> replication.primary().isPresent();
         threads.repeat(ENTRY_TICK, new SelfRegistration(replication, replication::members, isLed, self)::tick);
+    }
+
+    /** Shuts down gracefully: a primary first hands over, so that the site needs no election. */
+    void stop() {
+        resign.run();
+        close();
     }
 
     /** Ends everything in the reverse order. */

@@ -87,6 +87,6 @@ final class BrokerRunner {
     /** Closes the broker and prevents another start. */
     synchronized void end() {
         ended = true;
-        running.ifPresent(BrokerNode::close);
+        running.ifPresent(BrokerNode::stop);
     }
 }

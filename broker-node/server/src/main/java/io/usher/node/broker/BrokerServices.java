@@ -56,7 +56,6 @@ import io.usher.node.peer.FactorKeyService;
 import io.usher.node.peer.GrpcForwarder;
 import io.usher.node.peer.MembershipService;
 import io.usher.node.peer.PeerChannels;
-import io.usher.node.peer.PeerProbes;
 import io.usher.node.peer.PeerServer;
 import io.usher.node.peer.PeerStatuses;
 import io.usher.node.peer.QuestionLink;
@@ -97,6 +96,7 @@ final class BrokerServices {
     private final BrokerThreads threads;
     private final CloseStack open;
     private final FactorKeyFiles factorKeys;
+    private final Succession succession;
 
     /** The parts that the services of a broker need. */
     record Foundation(
@@ -117,6 +117,7 @@ final class BrokerServices {
         this.parts = parts;
         this.threads = threads;
         this.open = open;
+        this.succession = new Succession(parts.replication(), parts.channels());
         this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
     }
 
@@ -127,6 +128,11 @@ final class BrokerServices {
                 calls,
                 new Tickets(parts.key(), threads.signing()),
                 new WatchStreams(calls, parts.feed(), threads.wakeups()));
+    }
+
+    /** As {@link Succession#resign}. */
+    void resign() {
+        succession.resign();
     }
 
     private void serve(Calls calls, Tickets tickets, WatchStreams watches) throws IOException {
@@ -171,11 +177,8 @@ final class BrokerServices {
     private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {
         threads.repeat(settings.api().progressInterval(), watches::tellProgress);
         threads.repeat(AssignmentWatches.TICK, waiting::tick);
-        BackgroundTasks.begin(threads, parts.replication(), probes(), gate, health);
-    }
-
-    private PeerProbes probes() {
-        return new PeerProbes(parts.replication().control(), parts.replication().group(), parts.channels());
+        BackgroundTasks.begin(threads, parts.replication(), gate, health);
+        succession.begin(threads);
     }
 
     private void monitor(SiteServices services, ApiServer server, ClockCheck clocks) throws IOException {
@@ -281,7 +284,7 @@ final class BrokerServices {
                         services.siteForPeers(),
                         services.attemptsForPeers(),
                         members,
-                        probes(),
+                        succession.probes(),
                         new AccessRecordService(parts.record()),
                         new QuestionService(agents),
                         rotation.forPeers(),

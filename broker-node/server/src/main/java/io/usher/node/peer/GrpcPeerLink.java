@@ -108,7 +108,7 @@ public final class GrpcPeerLink implements PeerLink {
         }
     }
 
-    private static boolean isUnknownTo(Throwable failure) {
+    static boolean isUnknownTo(Throwable failure) {
         return codeOf(failure) == Status.Code.UNIMPLEMENTED;
     }
 

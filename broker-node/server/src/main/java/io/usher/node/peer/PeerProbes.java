@@ -7,6 +7,8 @@ import io.usher.node.primary.Reachability;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.Peer;
+import io.usher.proto.internal.v1.GetReadinessRequest;
+import io.usher.proto.internal.v1.GetReadinessResponse;
 import io.usher.proto.internal.v1.ProbeBrokerRequest;
 import io.usher.proto.internal.v1.ProbeBrokerResponse;
 import io.usher.proto.internal.v1.ProbeServiceGrpc;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Probes the peer ports of members, for this broker and for others, and has others do so. Thread-safe. */
 public final class PeerProbes extends ProbeServiceGrpc.ProbeServiceImplBase implements Reachability.Probes {
@@ -26,11 +29,18 @@ public final class PeerProbes extends ProbeServiceGrpc.ProbeServiceImplBase impl
     private final GroupControl control;
     private final String raftGroup;
     private final PeerChannels channels;
+    private final Supplier<CompletionStage<Boolean>> readiness;
 
-    public PeerProbes(GroupControl control, String raftGroup, PeerChannels channels) {
+    /** @param readiness whether this broker is ready to lead */
+    public PeerProbes(
+            GroupControl control,
+            String raftGroup,
+            PeerChannels channels,
+            Supplier<CompletionStage<Boolean>> readiness) {
         this.control = control;
         this.raftGroup = raftGroup;
         this.channels = channels;
+        this.readiness = readiness;
     }
 
     @Override
@@ -58,6 +68,24 @@ public final class PeerProbes extends ProbeServiceGrpc.ProbeServiceImplBase impl
         probe(member.get())
                 .thenApply(reached ->
                         ProbeBrokerResponse.newBuilder().setReached(reached).build())
+                .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
+    }
+
+    /** Asks another broker whether it is ready to lead. One of an older release cannot tell, and counts as ready. */
+    public CompletionStage<Boolean> isReady(Peer other) {
+        return GrpcPeerLink.shared(() -> ProbeServiceGrpc.newFutureStub(channels.channel(other))
+                        .withDeadlineAfter(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+                        .getReadiness(GetReadinessRequest.getDefaultInstance()))
+                .thenApply(GetReadinessResponse::getReady)
+                .exceptionally(GrpcPeerLink::isUnknownTo);
+    }
+
+    @Override
+    public void getReadiness(GetReadinessRequest request, StreamObserver<GetReadinessResponse> observer) {
+        readiness
+                .get()
+                .thenApply(ready ->
+                        GetReadinessResponse.newBuilder().setReady(ready).build())
                 .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
     }
 

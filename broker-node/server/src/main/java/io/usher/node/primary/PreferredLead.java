@@ -14,6 +14,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.LeaderPreference;
+import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.Submission;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ public final class PreferredLead {
     private final ReplicatedBroker broker;
     private final GroupControl control;
     private final Reachability reachability;
+    private final Function<Peer, CompletionStage<Boolean>> isReady;
     private final AtomicBoolean busy = new AtomicBoolean();
     /** Guarded by itself. */
     private final FailoverReadiness readiness;
@@ -50,12 +53,20 @@ public final class PreferredLead {
     /** The broker that should lead, and why. */
     private record Successor(BrokerId id, LeadCause cause) {}
 
-    /** @param nanoTime a monotonic clock, in nanoseconds */
+    /**
+     * @param isReady whether another broker has applied its log; Raft only knows that it has stored it
+     * @param nanoTime a monotonic clock, in nanoseconds
+     */
     public PreferredLead(
-            ReplicatedBroker broker, GroupControl control, Reachability reachability, LongSupplier nanoTime) {
+            ReplicatedBroker broker,
+            GroupControl control,
+            Reachability reachability,
+            Function<Peer, CompletionStage<Boolean>> isReady,
+            LongSupplier nanoTime) {
         this.broker = broker;
         this.control = control;
         this.reachability = reachability;
+        this.isReady = isReady;
         this.readiness = new FailoverReadiness(nanoTime::getAsLong);
     }
 
@@ -75,6 +86,19 @@ public final class PreferredLead {
         }
     }
 
+    /** Transfers the leadership to the best broker that is ready, if the others have a majority without this one. */
+    public CompletionStage<Void> resign() {
+        List<Peer> voters = control.members().voters();
+        if (!control.leading()
+                || voters.stream().map(Peer::id).filter(reachability::isSteady).count() - 1 <= voters.size() / 2) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return broker.read(Freshness.STALE, Deadline.after(TIME), this::candidates)
+                .thenCompose(found -> handOverToFirst(found.value().stream()
+                        .map(other -> new Successor(other, LeadCause.PROMOTION))
+                        .toList()));
+    }
+
     private CompletionStage<Void> look() {
         return broker.read(Freshness.STALE, Deadline.after(TIME), view -> preferred(view, view.now()))
                 .thenCompose(found -> handOverToFirst(found.value()));
@@ -83,7 +107,7 @@ public final class PreferredLead {
     /** A broker that the others cannot reach would have to give the lead back. */
     private CompletionStage<Void> handOverToFirst(List<Successor> successors) {
         return reachability
-                .first(successors.stream().map(Successor::id).toList())
+                .first(successors.stream().map(Successor::id).toList(), isReady)
                 .thenCompose(reached -> successors.stream()
                         .filter(successor -> reached.equals(Optional.of(successor.id())))
                         .findFirst()
@@ -101,11 +125,7 @@ public final class PreferredLead {
         BrokerSettings own = LeaderPreference.settings(view, control.self());
         boolean isFresh = lead.get().leadCause() == LeadCause.ELECTION
                 && !now.isAfter(lead.get().since().plus(AFTER_AN_ELECTION));
-        List<BrokerId> able = LeaderPreference.order(view, control.members()).stream()
-                .filter(other -> !other.equals(control.self()))
-                .filter(other -> LeaderPreference.settings(view, other).mayLead())
-                .filter(this::canTakeOver)
-                .toList();
+        List<BrokerId> able = candidates(view);
         synchronized (readiness) {
             readiness.saw(Set.copyOf(able));
             return able.stream()
@@ -114,6 +134,14 @@ public final class PreferredLead {
                             .stream())
                     .toList();
         }
+    }
+
+    private List<BrokerId> candidates(BrokerView view) {
+        return LeaderPreference.order(view, control.members()).stream()
+                .filter(other -> !other.equals(control.self()))
+                .filter(other -> LeaderPreference.settings(view, other).mayLead())
+                .filter(this::canTakeOver)
+                .toList();
     }
 
     private Optional<LeadCause> cause(BrokerId id, BrokerSettings other, BrokerSettings own, boolean isFresh) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,13 +38,24 @@ public final class Reachability {
 
     /** The first of these brokers that is reachable. */
     CompletionStage<Optional<BrokerId>> first(List<BrokerId> brokers) {
+        return first(brokers, peer -> CompletableFuture.completedFuture(true));
+    }
+
+    /** The first of these brokers that meets a condition and is reachable. */
+    CompletionStage<Optional<BrokerId>> first(
+            List<BrokerId> brokers, Function<Peer, CompletionStage<Boolean>> condition) {
         if (brokers.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return isReachable(brokers.get(0))
+        CompletionStage<Boolean> no = CompletableFuture.completedFuture(false);
+        return control.members()
+                .find(brokers.get(0))
+                .map(condition)
+                .orElse(no)
+                .thenCompose(isMet -> isMet ? isReachable(brokers.get(0)) : no)
                 .thenCompose(is -> is
                         ? CompletableFuture.completedFuture(Optional.of(brokers.get(0)))
-                        : first(brokers.subList(1, brokers.size())));
+                        : first(brokers.subList(1, brokers.size()), condition));
     }
 
     /** A broker is not when this one fails to reach it, or more than half of the voters that answer do. */

@@ -299,7 +299,8 @@ class BrokerSettingsGrpcTest {
 
     private PreferredLead preferredLead() {
         Reachability all = new Reachability(api.control, (from, to) -> CompletableFuture.completedFuture(true));
-        return new PreferredLead(api.broker, api.control, all, () -> nanos);
+        return new PreferredLead(
+                api.broker, api.control, all, peer -> CompletableFuture.completedFuture(true), () -> nanos);
     }
 
     private void set(String id, boolean enabled, int priority) {

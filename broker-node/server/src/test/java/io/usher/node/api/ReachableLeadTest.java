@@ -93,7 +93,7 @@ class ReachableLeadTest {
     @Test
     void aPreferredBrokerGetsTheLeadOnlyWhenItCanBeReached() {
         api.broker.apply(new UpdateBroker(new BrokerId("b3"), Optional.empty(), new BrokerSettings("", false, 50)));
-        PreferredLead preferred = new PreferredLead(api.broker, api.control, reachability, () -> 0);
+        PreferredLead preferred = preferredWithReady("b3");
         blocked.addAll(List.of("b1>b3", "b2>b3"));
 
         preferred.tick();
@@ -102,6 +102,37 @@ class ReachableLeadTest {
         blocked.clear();
         preferred.tick();
         assertThat(primary()).isEqualTo("brokers/b3");
+    }
+
+    @Test
+    void aPreferredBrokerGetsTheLeadOnlyWhenItHasAppliedItsLog() {
+        api.broker.apply(new UpdateBroker(new BrokerId("b3"), Optional.empty(), new BrokerSettings("", false, 50)));
+
+        preferredWithReady("b2").tick();
+        assertThat(primary()).isEqualTo("brokers/b1");
+
+        preferredWithReady("b3").tick();
+        assertThat(primary()).isEqualTo("brokers/b3");
+    }
+
+    @Test
+    void aPrimaryResignsToAReadyBrokerUnlessTheMajorityEndsWithIt() {
+        api.control.silent.add(new BrokerId("b2"));
+        preferredWithReady("b3").resign();
+        assertThat(primary()).isEqualTo("brokers/b1");
+
+        api.control.silent.clear();
+        preferredWithReady("b3").resign();
+        assertThat(primary()).isEqualTo("brokers/b3");
+    }
+
+    private PreferredLead preferredWithReady(String ready) {
+        return new PreferredLead(
+                api.broker,
+                api.control,
+                reachability,
+                peer -> CompletableFuture.completedFuture(peer.id().value().equals(ready)),
+                () -> 0);
     }
 
     private CompletionStage<Boolean> reaches(Peer from, Peer to) {
