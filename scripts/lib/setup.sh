@@ -53,6 +53,8 @@ package_of() {
     zbarimg) echo zbar-tools ;;
     man) echo man-db ;;
     chattr) echo e2fsprogs ;;
+    mkfs.xfs) echo xfsprogs ;;
+    mkfs.btrfs) echo btrfs-progs ;;
     systemd-analyze) echo systemd ;;
     promtool) newest_choice promtool prometheus ;;
     ip | ss) echo iproute2 ;;

@@ -27,6 +27,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.DurableVotes;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -83,6 +84,9 @@ final class BrokerStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         getLifeCycle().startAndTransition(() -> {
             super.initialize(server, group, raftStorage);
+            DurableVotes.install(raftStorage, storage.logDirectory()::sync);
+            // An earlier process may have ended between a rename and its sync.
+            storage.logDirectory().sync();
             storage.installRestored(
                     raftStorage.getStorageDir().getStateMachineDir().toPath());
             snapshots.init(raftStorage);
@@ -129,6 +133,7 @@ final class BrokerStateMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         try {
+            storage.logDirectory().sync();
             load();
         } catch (IOException | RuntimeException e) {
             faults.halt("cannot read the snapshot that the primary sent", e);
@@ -136,6 +141,17 @@ final class BrokerStateMachine extends BaseStateMachine {
         }
         getLifeCycle().transition(LifeCycle.State.STARTING);
         getLifeCycle().transition(LifeCycle.State.RUNNING);
+    }
+
+    /** Called by the thread that writes the log, before it syncs and acknowledges entries. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        try {
+            storage.logDirectory().syncNewSegments();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Called on the applying thread, so it writes nothing: the snapshot is on disk already. */
@@ -221,11 +237,26 @@ final class BrokerStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
+        syncGroup();
         admission.decided(changed);
         // A new primary begins with such an entry, and takes commands once it is committed.
         leadership.changed();
         if (term == 0) {
             markGroup();
+        }
+    }
+
+    /** Ratis has just replaced its file of the members, which has to last when a snapshot replaces the entry. */
+    private void syncGroup() {
+        try {
+            storage.logDirectory().sync();
+        } catch (IOException e) {
+            // A shutdown interrupts the threads of Ratis.
+            if (explained) {
+                LOG.debug("the members of the group were not synced before the shutdown", e);
+            } else {
+                faults.halt("cannot sync the members of the group; make sure that the disk works, then start again", e);
+            }
         }
     }
 

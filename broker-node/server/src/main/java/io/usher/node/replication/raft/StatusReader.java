@@ -50,7 +50,7 @@ final class StatusReader {
     ReplicaStatus read(RaftServer.Division division, Optional<BrokerId> primary, Optional<String> divergence)
             throws IOException {
         DivisionInfo info = division.getInfo();
-        List<String> warnings = new ArrayList<>(storage.warnings());
+        List<String> warnings = new ArrayList<>();
         divergence.ifPresent(warnings::add);
         int voters = members.now().voters().size();
         if (voters == 1) {

@@ -7,11 +7,11 @@ import java.util.Properties;
 
 /**
  * Keeps a broker from running on another Ratis than the one that its workarounds were checked against. This package and
- * {@code org.apache.ratis.server.impl} rely on Ratis internals, which can change without any error at link time.
+ * {@code org.apache.ratis.server} rely on Ratis internals, which can change without any error at link time.
  */
 public final class RatisVersion {
 
-    /** Change it only after checking every class of the two packages against the source of the new version. */
+    /** Change it only after checking every class of these packages against the source of the new version. */
     static final String SUPPORTED = "3.3.0";
 
     private static final List<String> ARTIFACTS =

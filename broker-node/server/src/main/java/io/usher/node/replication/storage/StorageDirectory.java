@@ -37,19 +37,19 @@ public final class StorageDirectory implements AutoCloseable {
 
     private final Path root;
     private final StorageLock lock;
-    private final List<String> warnings;
+    private final LogDirectory logDirectory;
     private final DurableMark durable;
     private StorageIdentity identity;
     private Optional<VoteMark> vote = Optional.empty();
     private InspectedLog log = InspectedLog.EMPTY;
 
-    private StorageDirectory(
-            Path root, StorageLock lock, StorageIdentity identity, DurableMark durable, List<String> warnings) {
+    private StorageDirectory(Path root, StorageLock lock, StorageIdentity identity, DurableMark durable) {
         this.root = root;
         this.lock = lock;
         this.identity = identity;
         this.durable = durable;
-        this.warnings = warnings;
+        this.logDirectory = new LogDirectory(
+                root.resolve(RAFT).resolve(identity.group().toString()).resolve(CURRENT), DurableFile::sync);
     }
 
     /**
@@ -78,11 +78,8 @@ public final class StorageDirectory implements AutoCloseable {
                     : fill(root, group, group.joins(), Optional.empty());
             StorageConditions.requireOwn(root, identity, group);
             StorageConditions.requireFreeSpace(root, settings.minimumFreeBytes());
-            Path raft = Files.createDirectories(root.resolve(RAFT));
-            Optional<String> warning = SynchronousDirectories.enable(root, raft);
-            DurableMark durable = DurableMark.open(root.resolve(DURABLE));
-            return new StorageDirectory(
-                    root, lock, identity, durable, warning.stream().toList());
+            Files.createDirectories(root.resolve(RAFT));
+            return new StorageDirectory(root, lock, identity, DurableMark.open(root.resolve(DURABLE)));
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -313,6 +310,7 @@ public final class StorageDirectory implements AutoCloseable {
     /** From now on an empty log is a loss. To be called before the broker can vote. */
     public void markFormatted() throws IOException {
         if (!identity.formatted()) {
+            DurableFile.syncDirectory(root.resolve(RAFT));
             durable.create();
             identity = identity.withFormatted();
             writeIdentity(root, identity);
@@ -324,9 +322,14 @@ public final class StorageDirectory implements AutoCloseable {
         DivergenceMark.write(root, why);
     }
 
-    /** Warnings about this directory for the operator. */
-    public List<String> warnings() {
-        return warnings;
+    /** The directory of the log, the vote and the members of the group. */
+    public LogDirectory logDirectory() {
+        return logDirectory;
+    }
+
+    /** Whether a broker has run with this directory. */
+    public boolean isFormatted() {
+        return identity.formatted();
     }
 
     /** The current disk space. */
@@ -343,6 +346,10 @@ public final class StorageDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        try {
+            logDirectory.close();
+        } finally {
+            lock.close();
+        }
     }
 }

@@ -80,6 +80,8 @@ final class VoteMark {
         }
         Content now = read();
         if (!known.equals(Optional.of(now))) {
+            // The mark must not outlast a rename that Ratis has only just made.
+            DurableFile.syncDirectory(vote.resolveSibling("."));
             DurableFile.write(file, out -> out.write(now.text().getBytes(StandardCharsets.UTF_8)));
             known = Optional.of(now);
         }

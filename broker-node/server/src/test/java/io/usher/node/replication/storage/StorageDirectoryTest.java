@@ -96,7 +96,7 @@ class StorageDirectoryTest {
     @Test
     void refusesADirectoryThatIsInUse() throws IOException {
         try (StorageDirectory open = open("main", "b1", true)) {
-            assertThat(open.warnings()).hasSizeLessThan(2);
+            assertThat(open.isFormatted()).isFalse();
             assertThatThrownBy(() -> open("main", "b1", false))
                     .isInstanceOf(StorageRefusedException.class)
                     .hasMessageContaining("in use");
