@@ -1,12 +1,17 @@
 package io.usher.node.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.grpc.Channel;
 import io.usher.node.broker.FoundedSite.Start;
 import io.usher.node.broker.config.PeerBroker;
 import io.usher.proto.v1.BrokerStatus;
+import io.usher.proto.v1.ListPoolsRequest;
+import io.usher.proto.v1.ListPoolsResponse;
+import io.usher.proto.v1.PoolServiceGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +57,9 @@ class RolledBackMajorityTest {
                     assertThat(assertTimeoutPreemptively(
                                     LIMIT, () -> third.node().awaitExit()))
                             .isInstanceOf(BrokerExit.Over.class);
+                    // Its API is still open, since nothing ends this process.
+                    assertThatThrownBy(() -> third.call(RolledBackMajorityTest::listPools))
+                            .hasMessageFindingMatch("NOT_READY|NO_PRIMARY|DEADLINE_EXCEEDED");
                     third.stop();
 
                     assertThat(site.start("b3", peers, false, "lost" + attempt + "b3")
@@ -63,6 +72,12 @@ class RolledBackMajorityTest {
             }
             throw new AssertionError("the two histories never had the same term");
         }
+    }
+
+    private static ListPoolsResponse listPools(Channel api) {
+        return PoolServiceGrpc.newBlockingStub(api)
+                .withDeadlineAfter(2, TimeUnit.SECONDS)
+                .listPools(ListPoolsRequest.getDefaultInstance());
     }
 
     /** Starts brokers from copies of the disks with which they were founded. */

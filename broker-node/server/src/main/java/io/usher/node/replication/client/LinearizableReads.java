@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -61,6 +62,8 @@ public final class LinearizableReads {
 
     private boolean closed;
 
+    private volatile Supplier<CompletionStage<Void>> gate = () -> CompletableFuture.completedFuture(null);
+
     public LinearizableReads(
             Consensus consensus,
             Replica replica,
@@ -73,6 +76,11 @@ public final class LinearizableReads {
         this.link = link;
         this.replies = background.executor();
         this.requestTick = background.requestTick();
+    }
+
+    /** From now on linearizable reads also wait for a stage, which is requested when this broker has caught up. */
+    public void holdUntil(Supplier<CompletionStage<Void>> open) {
+        gate = open;
     }
 
     /** Reads that share one confirmation; compared by identity. */
@@ -179,7 +187,7 @@ public final class LinearizableReads {
         confirm(round).whenComplete((index, failure) -> {
             if (failure == null) {
                 round.confirmed = true;
-                replica.whenApplied(index).thenRun(() -> answer(round, index));
+                replica.whenApplied(index).thenCompose(applied -> gate.get()).thenRun(() -> answer(round, index));
             } else {
                 replies.execute(() -> abandon(round));
             }

@@ -46,6 +46,10 @@ public final class DivergenceCheck {
     private static final int TICKS_AWAY = 3;
 
     private static final Duration TIME = Duration.ofSeconds(30);
+
+    /** Reads wait for the first comparison, so a voter that hangs gets less time. */
+    private static final Duration FIRST_TIME = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
 
     private final Group group;
@@ -53,6 +57,8 @@ public final class DivergenceCheck {
     private final PeerLink link;
     private final Consumer<String> stop;
     private final LongSupplier nanoTime;
+
+    private volatile boolean hasDiverged;
 
     // All guarded by this.
     private final Set<BrokerId> differing = new TreeSet<>();
@@ -80,7 +86,10 @@ public final class DivergenceCheck {
         this.group = group;
         this.own = own;
         this.link = link;
-        this.stop = stop;
+        this.stop = why -> {
+            hasDiverged = true;
+            stop.accept(why);
+        };
         this.nanoTime = nanoTime;
         this.appliedBefore = own.applied();
         this.dueAt = nanoTime.getAsLong();
@@ -102,41 +111,74 @@ public final class DivergenceCheck {
         ticksWithoutPrimary = 0;
         if (!isBusy && applied >= 0 && nanoTime.getAsLong() - dueAt >= 0) {
             isBusy = true;
-            CompletionStage<GroupMembers> members =
-                    CompletableFuture.completedFuture(group.members().get());
-            members.thenCompose(present -> compare(present, applied, revision))
-                    .exceptionally(failure -> {
-                        LOG.warn("cannot compare the state with that of the other brokers", failure);
-                        return false;
-                    })
-                    .thenAccept(this::schedule);
+            compare(applied, revision, TIME, () -> {}).thenAccept(this::schedule);
         }
     }
 
-    /** Completes with whether a majority has the state of this broker. */
-    private CompletionStage<Boolean> compare(GroupMembers members, long applied, long revision) {
+    /** Compares at once, for {@link FirstComparison}. Does not wait for further voters when a majority agrees. */
+    public CompletionStage<FirstComparison.Verdict> compareNow(long revision) {
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        compare(own.applied(), revision, FIRST_TIME, () -> confirmed.complete(true))
+                .thenAccept(confirmed::complete);
+        return confirmed.thenApply(isConfirmed -> {
+            if (hasDiverged) {
+                return FirstComparison.Verdict.DIVERGED;
+            }
+            return isConfirmed ? FirstComparison.Verdict.CONFIRMED : FirstComparison.Verdict.INCONCLUSIVE;
+        });
+    }
+
+    /**
+     * Completes with whether a majority has the state of this broker.
+     *
+     * @param confirmed is called as soon as the answers so far show that
+     */
+    private CompletionStage<Boolean> compare(long applied, long revision, Duration time, Runnable confirmed) {
+        return CompletableFuture.completedFuture(group.members().get())
+                .thenCompose(members -> compare(members, applied, revision, time, confirmed))
+                .exceptionally(failure -> {
+                    LOG.warn("cannot compare the state with that of the other brokers", failure);
+                    return false;
+                });
+    }
+
+    private CompletionStage<Boolean> compare(
+            GroupMembers members, long applied, long revision, Duration time, Runnable confirmed) {
         Map<BrokerId, CompletableFuture<Optional<Fingerprint>>> asked = new HashMap<>();
         for (Peer voter : members.voters()) {
             if (!voter.id().equals(group.self())) {
                 asked.put(
-                        voter.id(), answer(voter, link.fingerprint(voter, group.id(), revision, Deadline.after(TIME))));
+                        voter.id(), answer(voter, link.fingerprint(voter, group.id(), revision, Deadline.after(time))));
             }
         }
         if (asked.isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
         int majority = members.voters().size() / 2 + 1;
-        return own.fingerprint(revision)
-                .thenCombine(CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new)), (mine, all) -> {
-                    Map<BrokerId, Fingerprint> others = new HashMap<>();
-                    asked.forEach((id, answer) -> answer.join().ifPresent(found -> others.put(id, found)));
-                    return new Comparison(mine, others, majority);
-                })
-                .thenCompose(found -> {
-                    judge(found, revision);
-                    int confirming = found.agreeing().size() + (members.isVoter(group.self()) ? 1 : 0);
-                    return checkNotAhead(members, found, applied).thenApply(checked -> confirming >= majority);
+        int needed = majority - (members.isVoter(group.self()) ? 1 : 0);
+        return own.fingerprint(revision).thenCompose(mine -> {
+            Supplier<Comparison> soFar = () -> new Comparison(mine, answered(asked), majority);
+            for (CompletionStage<?> answer : asked.values()) {
+                answer.thenRun(() -> {
+                    if (soFar.get().agreeing().size() >= needed) {
+                        confirmed.run();
+                    }
                 });
+            }
+            return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                    .thenCompose(all -> {
+                        Comparison found = soFar.get();
+                        judge(found, revision);
+                        return checkNotAhead(members, found, applied)
+                                .thenApply(checked -> found.agreeing().size() >= needed);
+                    });
+        });
+    }
+
+    private static Map<BrokerId, Fingerprint> answered(Map<BrokerId, CompletableFuture<Optional<Fingerprint>>> asked) {
+        Map<BrokerId, Fingerprint> others = new HashMap<>();
+        asked.forEach((id, answer) -> answer.getNow(Optional.empty()).ifPresent(found -> others.put(id, found)));
+        return others;
     }
 
     private void judge(Comparison found, long revision) {

@@ -10,14 +10,19 @@ import io.usher.node.replication.PeerLink;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.ReplicationSettings;
+import io.usher.node.replication.client.LinearizableReads;
 import io.usher.node.replication.divergence.DivergenceCheck;
+import io.usher.node.replication.divergence.FirstComparison;
 import io.usher.node.replication.ratisfixes.CommitWatch;
 import io.usher.node.replication.storage.StorageDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +37,7 @@ final class Monitors {
     private static final Duration READ_TIME = Duration.ofSeconds(1);
     private static final Duration PROMOTION_TICK = Duration.ofSeconds(1);
 
+    private static final Duration COMPARISON_TICK = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(Monitors.class);
 
     private final RaftNode node;
@@ -97,6 +103,13 @@ final class Monitors {
         threads.repeat(durable::tick, DurableMarkUpdater.TICK);
         threads.repeat(divergence::tick, DivergenceCheck.TICK);
         peerConnections.begin(threads);
+    }
+
+    /** Lets reads wait until the state has been compared with that of the other brokers. */
+    void holdUntilCompared(LinearizableReads reads) {
+        Executor nextTick = CompletableFuture.delayedExecutor(
+                COMPARISON_TICK.toMillis(), TimeUnit.MILLISECONDS, parts.threads()::soon);
+        reads.holdUntil(new FirstComparison(parts.digests()::applied, divergence::compareNow, nextTick)::whenPassed);
     }
 
     private void diverged(String why) {

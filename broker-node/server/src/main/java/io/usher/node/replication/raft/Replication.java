@@ -85,13 +85,15 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         this.clock = clock;
         this.listeners = listeners;
         this.storage = storage;
-        this.threads =
-                new ReplicationThreads(settings.group().site(), settings.group().self());
+        BrokerId self = settings.group().self();
+        this.threads = new ReplicationThreads(settings.group().site(), self);
         this.replica = new Replica(listeners.outcomes(), listeners.log());
         this.members = new GroupView(settings.group().start(), this::division);
         this.link = link;
-        this.consensus = ownConsensus();
-        this.admission = new GroupAdmission(settings.group().self());
+        this.consensus = new RatisConsensus(
+                new LeadershipCheck(self, members::electorates, this::termOf),
+                new KnownPrimary(settings.election().max()));
+        this.admission = new GroupAdmission(self);
         Batcher batcher = new Batcher(consensus, settings.batching(), threads.replies());
         PrimaryForwarder forwarder = new PrimaryForwarder(this::peer, link, settings.batching(), threads.replies());
         this.router = new CommandRouter(consensus, batcher, forwarder, threads.forReplies(), settings.batching());
@@ -118,12 +120,6 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
                 consensus::leadingTerm,
                 term -> new RaftTerm(term, consensus, router, clock, replica),
                 threads.leadership());
-    }
-
-    private RatisConsensus ownConsensus() {
-        return new RatisConsensus(
-                new LeadershipCheck(settings.group().self(), members::electorates, this::termOf),
-                new KnownPrimary(settings.election().max()));
     }
 
     private SnapshotTaker ownSnapshotTaker(Snapshots snapshots) {
@@ -186,11 +182,15 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
     }
 
     private void open() throws IOException {
+        boolean hasHistory = storage.isFormatted();
         RaftNode started = RaftNode.start(settings, storage, stateMachine, consensus);
         node.started(started);
         threads.repeatOnRequest(this::tick);
         Monitors begun = new Monitors(started, monitoredParts(), this::termOf);
         monitors = Optional.of(begun);
+        if (hasHistory) {
+            begun.holdUntilCompared(reads);
+        }
         begun.begin();
         // Ratis notifies once that this broker leads, and may have done so before the listeners were there.
         stateMachine.notifyLeaderReady();

@@ -10,8 +10,10 @@ import io.usher.node.replication.PeerLink;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +25,7 @@ public final class FakeLink implements PeerLink {
     private final List<CompletableFuture<Long>> readIndexes = new ArrayList<>();
     private final Map<BrokerId, CompletableFuture<Long>> terms = new TreeMap<>();
     private final Map<BrokerId, Fingerprint> fingerprints = new HashMap<>();
+    private final Set<BrokerId> frozen = new HashSet<>();
 
     public record Call(Peer primary, List<ForwardedCommand> commands, CompletableFuture<List<AttemptResult>> answer) {}
 
@@ -49,6 +52,9 @@ public final class FakeLink implements PeerLink {
 
     @Override
     public CompletionStage<Fingerprint> fingerprint(Peer broker, String group, long revision, Deadline deadline) {
+        if (frozen.contains(broker.id())) {
+            return new CompletableFuture<>();
+        }
         Fingerprint known = fingerprints.get(broker.id());
         return known == null
                 ? CompletableFuture.failedFuture(new IOException("connection refused"))
@@ -58,6 +64,11 @@ public final class FakeLink implements PeerLink {
     /** What each broker answers; the others are down. */
     public Map<BrokerId, Fingerprint> fingerprints() {
         return fingerprints;
+    }
+
+    /** The brokers whose fingerprint never comes. */
+    public Set<BrokerId> frozen() {
+        return frozen;
     }
 
     public List<Call> calls() {

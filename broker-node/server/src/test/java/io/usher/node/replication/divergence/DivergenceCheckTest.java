@@ -8,13 +8,16 @@ import io.usher.node.replication.GroupMembers;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.client.FakeLink;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +31,7 @@ class DivergenceCheckTest {
     private GroupMembers members = new GroupMembers(peers("b1", "b2", "b3"), List.of());
     private Optional<BrokerId> primary = Optional.of(new BrokerId("b2"));
     private long nanos;
+    private final Deque<Runnable> firstTicks = new ArrayDeque<>();
 
     private final DivergenceCheck check = new DivergenceCheck(
             new DivergenceCheck.Group("group", new BrokerId("b1"), () -> members, () -> primary),
@@ -160,6 +164,49 @@ class DivergenceCheckTest {
 
         tick(60);
         assertThat(own.asked).hasSize(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2a, -, 1, true", "2b, 2b, 1, false", "2, 2, 3, true", "-, -, 3, true"})
+    void servesAfterItsFirstComparisonUnlessItHasDiverged(String b2, String b3, int attempts, boolean serves) {
+        answer(b2, b3);
+        CompletableFuture<Void> passed = first(check::compareNow);
+        assertThat(passed).isNotDone();
+
+        while (!firstTicks.isEmpty()) {
+            firstTicks.remove().run();
+        }
+
+        assertThat(own.asked).hasSize(attempts);
+        assertThat(passed.isDone()).isEqualTo(serves);
+    }
+
+    @Test
+    void theFirstComparisonDoesNotWaitForAFrozenVoter() {
+        answer("2a");
+        link.frozen().add(new BrokerId("b3"));
+
+        assertThat(check.compareNow(10)).isCompletedWithValue(FirstComparison.Verdict.CONFIRMED);
+    }
+
+    @Test
+    void theFirstComparisonDoesNotWaitForARevisionThatNeverComes() {
+        answer("2a", "2a");
+        CompletableFuture<Void> passed =
+                first(revision -> revision > own.applied ? new CompletableFuture<>() : check.compareNow(revision));
+        own.applied = 15;
+        firstTicks.remove().run();
+        assertThat(passed).isNotDone();
+
+        firstTicks.remove().run();
+
+        assertThat(passed).isCompleted();
+    }
+
+    private CompletableFuture<Void> first(LongFunction<CompletionStage<FirstComparison.Verdict>> compare) {
+        return new FirstComparison(own::applied, compare, firstTicks::add)
+                .whenPassed()
+                .toCompletableFuture();
     }
 
     private void withoutPrimary(int ticks) {
