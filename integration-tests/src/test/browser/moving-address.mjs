@@ -25,7 +25,8 @@ export async function movingAddress(ports) {
     cut() {
       isCut = true;
       old = [...open];
-      old.flat().forEach((end) => end.unpipe().resume());
+      old.flat().forEach((end) => end.unpipe());
+      old.forEach(([client]) => client.resume());
     },
     // Another machine has the address. It resets an old connection, but only when it gets a packet of that.
     move() {

@@ -53,6 +53,11 @@ export async function loseTheAddress(page, address) {
     await until("the host has nothing pressed", async () => await pressed() === 0);
     await page.getByText("The transfer was interrupted").waitFor();
   });
+  await step("the old connection, which nobody has closed, does not keep the clipboard", async () => {
+    await page.evaluate(() => navigator.clipboard.writeText("moved"));
+    await until("the desktop has the text", async () =>
+      await run(page, "alice", "echo $(timeout 2 xclip -o -sel c)") === "moved");
+  });
 }
 
 export async function resizeWithoutBrokers(page) {

@@ -20,16 +20,24 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The WebSocket of a desktop: connects to the launch's host, and closes when the sign-in ends. Thread-safe. */
 record DesktopRoute(
-        SiteClient brokers, SignInCookies cookies, HostConnector connector, Replies replies, PortalMetrics metrics)
+        SiteClient brokers,
+        SignInCookies cookies,
+        HostConnector connector,
+        ListenerProbes probes,
+        Replies replies,
+        PortalMetrics metrics)
         implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(DesktopRoute.class);
 
     private static final int US_KEYBOARD = 0x409;
+    /** A probe that succeeds takes one second. */
+    private static final long SLOW_PROBE_MILLIS = 1_500;
 
     @Override
     public void handle(RoutingContext context) {
@@ -57,6 +65,8 @@ record DesktopRoute(
 
         /** Stays empty for a screen that a user shares with the help desk. */
         private Optional<Launch> opened = Optional.empty();
+
+        private boolean isAgentless;
 
         Tab(DesktopRoute route, Exchange exchange, Visitor visitor, ServerWebSocket socket) {
             this.socket = socket;
@@ -96,6 +106,7 @@ record DesktopRoute(
                     .build();
             return exchange.after(route.brokers().callAsync(LogonServiceGrpc.getPrepareLogonMethod(), request))
                     .onSuccess(this::describe)
+                    .onSuccess(host -> isAgentless = !host.getHostName().isEmpty())
                     .map(host -> destination(launch, host));
         }
 
@@ -166,6 +177,26 @@ record DesktopRoute(
                     .compose(state -> state == LaunchState.HOST_LOST
                             ? Future.failedFuture(new RelayException(state.word(), "the host is lost"))
                             : Future.succeededFuture());
+        }
+
+        /**
+         * The gateway that proxies an agentless host can vanish without closing anything. The one that takes over
+         * reports the session as disconnected.
+         */
+        @Override
+        public Future<Boolean> hasHostMoved() {
+            if (!isAgentless) {
+                return Future.succeededFuture(false);
+            }
+            Launch launch = opened.orElseThrow();
+            return route.probes()
+                    .isListening(exchange, launch)
+                    .timeout(SLOW_PROBE_MILLIS, TimeUnit.MILLISECONDS)
+                    .otherwise(false)
+                    .compose(isListening -> isListening
+                            ? Future.succeededFuture(false)
+                            : LaunchState.of(launch, exchange, route.brokers())
+                                    .map(state -> state == LaunchState.DISCONNECTED));
         }
 
         @Override

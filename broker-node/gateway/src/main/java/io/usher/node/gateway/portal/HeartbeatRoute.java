@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A WebSocket that answers each text with an empty one, so that a page that waits for a response notices the loss of
- * the gateway. It is open to anyone, for the sign-in page, and has the limits of any browser connection.
+ * A WebSocket that answers each text, so that a page that waits for a response notices the loss of the gateway. It is
+ * open to anyone, for the sign-in page, and has the limits of any browser connection.
  */
 final class HeartbeatRoute implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatRoute.class);
@@ -27,11 +27,11 @@ final class HeartbeatRoute implements Handler<RoutingContext> {
             if (socket.isClosed() || frame.isClose()) {
                 return;
             }
-            if (frame.isText() && !socket.writeQueueFull()) {
-                socket.writeTextMessage("");
-            } else {
+            if (socket.writeQueueFull()) {
                 // Responses, also those to ping frames, must not pile up for a client that does not read.
                 socket.close();
+            } else if (frame.isText()) {
+                socket.writeTextMessage("ok");
             }
         });
     }

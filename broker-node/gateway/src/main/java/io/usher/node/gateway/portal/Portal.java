@@ -155,10 +155,7 @@ public final class Portal implements AutoCloseable {
         new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
-        HostConnector connector = new HostConnector(vertx, config.windows());
-        router.post("/api/probe-host").handler(Replies.json(cookies.required(new HostProbeRoute(connector)::probe)));
-        router.get("/api/desktop").handler(new DesktopRoute(brokers, cookies, connector, replies, metrics));
-        router.get("/api/heartbeat").handler(new HeartbeatRoute());
+        addSockets(router, brokers, cookies, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         HealthRoute health = new HealthRoute(brokers);
         health.keepInTouch(vertx);
@@ -167,6 +164,15 @@ public final class Portal implements AutoCloseable {
         // Otherwise Vert.x logs every malformed URL, and anyone can send those.
         router.errorHandler(400, replies::failed);
         return router;
+    }
+
+    private void addSockets(
+            Router router, SiteClient brokers, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
+        HostConnector connector = new HostConnector(vertx, config.windows());
+        ListenerProbes probes = new ListenerProbes(connector);
+        router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
+        router.get("/api/desktop").handler(new DesktopRoute(brokers, cookies, connector, probes, replies, metrics));
+        router.get("/api/heartbeat").handler(new HeartbeatRoute());
     }
 
     private static void addPages(Router router) {

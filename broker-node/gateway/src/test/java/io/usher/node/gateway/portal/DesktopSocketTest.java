@@ -9,6 +9,7 @@ import io.usher.node.gateway.portal.rdp.BrowserBytes;
 import io.usher.node.nla.FakeNlaHost;
 import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.Session;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -47,10 +49,12 @@ class DesktopSocketTest {
     private static final byte[] NO_TLS = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 3, 0, 8, 0, 2, 0, 0, 0};
 
     private PortalFixture portal;
+    private Path folder;
     private String cookie;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
+        this.folder = folder;
         portal = new PortalFixture(folder);
     }
 
@@ -94,6 +98,31 @@ class DesktopSocketTest {
                     .containsSequence("alice\0usher-once-1".getBytes(StandardCharsets.UTF_16LE));
             assertThat(portal.site.signIns.keySet().stream().map(SignInToken::sha256))
                     .contains(portal.site.logons.get(0).getSignInTokenSha256());
+        }
+    }
+
+    @Test
+    void aTabLeavesTheDeadProxyOfAnAgentlessHostOnceAnotherHasTakenOver() throws Exception {
+        portal.site.hostName.set("win1");
+        Session.Builder session = Session.newBuilder().setFence("7").setTicketRedeemed(true);
+        portal.site.session.set(session.setState(Session.State.STATE_ACTIVE).build());
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+            assertThat(host.getInputStream().read()).isNotNegative();
+            // The second probe shows that the failure of the first has not ended the connection.
+            portal.host.accept().close();
+            portal.host.accept().close();
+            assertThat(tab.reason).isNotDone();
+
+            portal.host.close();
+            portal.site.session.set(
+                    session.setState(Session.State.STATE_DISCONNECTED).build());
+
+            assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
+        } finally {
+            stop();
+            start(Files.createTempDirectory(folder, "next"));
         }
     }
 

@@ -71,6 +71,9 @@ final class FakeSite implements AutoCloseable {
     final List<AssignSessionRequest> assignments = new CopyOnWriteArrayList<>();
     final AtomicReference<byte[]> certificate = new AtomicReference<>();
     final AtomicReference<String> oneTimePassword = new AtomicReference<>("");
+    /** Not empty for an agentless host. */
+    final AtomicReference<String> hostName = new AtomicReference<>("");
+
     final List<PrepareLogonRequest> logons = new CopyOnWriteArrayList<>();
     final AtomicBoolean isDown = new AtomicBoolean();
     /** The resource to which the latest listing was limited. */
@@ -220,6 +223,7 @@ final class FakeSite implements AutoCloseable {
             logons.add(request);
             return PrepareLogonResponse.newBuilder()
                     .setAccount("alice")
+                    .setHostName(hostName.get())
                     .setCertificateSha256(ByteString.copyFrom(certificate.get()))
                     .setOneTimePassword(oneTimePassword.get())
                     .build();

@@ -40,6 +40,9 @@ public final class DesktopRelay {
         /** Fails with a {@link RelayException} if a connection that was opened has to end. */
         Future<Void> check();
 
+        /** Returns whether the connection to the host is dead, and a new one would take another way. */
+        Future<Boolean> hasHostMoved();
+
         /** Called once, when the connection has ended. */
         void ended();
     }
@@ -51,6 +54,7 @@ public final class DesktopRelay {
     private Optional<NetSocket> host = Optional.empty();
     private Optional<ConnectionSequence> sequence = Optional.empty();
     private Optional<TransferFilter> filter = Optional.empty();
+    private Future<Boolean> moveCheck = Future.succeededFuture(false);
     private long timer;
     private int beats;
     private boolean hasAsked;
@@ -134,8 +138,20 @@ public final class DesktopRelay {
         if (isConnected && beats % BEATS_TO_CHECK == 0) {
             admission.check().onFailure(this::fail);
         }
+        if (isConnected && moveCheck.isComplete()) {
+            moveCheck = admission
+                    .hasHostMoved()
+                    .onSuccess(this::endIfMoved)
+                    .onFailure(cause -> LOG.debug("could not check whether a host has moved", cause));
+        }
         if (!browser.isClosed() && !browser.writeQueueFull()) {
             browser.writeTextMessage("");
+        }
+    }
+
+    private void endIfMoved(boolean hasMoved) {
+        if (hasMoved && !hasEnded) {
+            fail(new RelayException("host_unreachable", "another gateway has taken over the agentless host"));
         }
     }
 

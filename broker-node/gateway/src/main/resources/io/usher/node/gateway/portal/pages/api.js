@@ -17,13 +17,14 @@ export class Refusal extends Error {
 }
 
 export async function call(name, request = {}, patience = PATIENCE, signal = new AbortController().signal) {
+  const timeout = AbortSignal.timeout(patience);
   let response, answer;
   try {
     response = await fetch(`api/${name}`, {
       method: "POST",
       headers: { "content-type": "application/json" },
       body: JSON.stringify(request),
-      signal: AbortSignal.any([signal, AbortSignal.timeout(patience)])
+      signal: AbortSignal.any?.([signal, timeout]) ?? timeout
     });
     answer = await response.json();
   } catch {

@@ -9,29 +9,30 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Tells a page whether the RDP listener that closed its connection is still there. If not, the agent has stopped, and
- * nobody meant to disconnect the user. Thread-safe.
- */
-final class HostProbeRoute {
+/** Finds out whether the RDP listener that a launch leads to is still there. Thread-safe. */
+final class ListenerProbes {
     private final HostConnector connector;
 
     /** All tabs of a host ask together. A probe for each would exceed the listener's limits, and look like a stop. */
     private final Map<List<String>, CompletionStage<Boolean>> running = new ConcurrentHashMap<>();
 
-    HostProbeRoute(HostConnector connector) {
+    ListenerProbes(HostConnector connector) {
         this.connector = connector;
     }
 
-    Future<JsonObject> probe(Exchange exchange, Visitor visitor) {
-        List<String> endpoints = Launch.open(visitor, exchange.text("launch")).endpoints();
+    /** For a page whose host has closed the connection. Without a listener, nobody meant to disconnect the user. */
+    Future<JsonObject> report(Exchange exchange, Visitor visitor) {
+        return isListening(exchange, Launch.open(visitor, exchange.text("launch")))
+                .map(isListening -> JsonObject.of("listening", isListening));
+    }
+
+    Future<Boolean> isListening(Exchange exchange, Launch launch) {
+        List<String> endpoints = launch.endpoints();
         CompletionStage<Boolean> probe = running.computeIfAbsent(
                 endpoints,
                 key -> connector
                         .isListening(key.stream().map(Address::parse).toList())
                         .toCompletionStage());
-        return exchange.after(probe)
-                .andThen(done -> running.remove(endpoints, probe))
-                .map(isListening -> JsonObject.of("listening", isListening));
+        return exchange.after(probe).andThen(done -> running.remove(endpoints, probe));
     }
 }
