@@ -8,7 +8,7 @@ License: Apache-2.0
 Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
 Requires: bash, coreutils, findutils, grep, sed, python3, util-linux
 Requires(pre): shadow-utils
-Recommends: bash-completion
+Recommends: bash-completion, keepalived
 Suggests: xrdp, fuse3, iproute, xprop, openbox, tint2, wmctrl, zenity, librsvg2-tools
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no

@@ -74,6 +74,7 @@ public sealed interface Command
                 ReviewScaling,
                 RunScheduleStep,
                 SetLogTime,
+                SetSharedAddress,
                 SetNotificationRule,
                 SignOutUser,
                 SkipRenewals,

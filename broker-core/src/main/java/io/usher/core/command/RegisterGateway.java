@@ -19,6 +19,6 @@ public record RegisterGateway(GatewayId id, GatewayProfile profile, boolean stop
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
+        return profile.virtualIp().isPresent() ? FeatureLevel.SHARED_ADDRESS : FeatureLevel.SECURITY;
     }
 }

@@ -6,6 +6,7 @@ import io.usher.core.command.FoundSite;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.SetLogTime;
+import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateBranding;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
@@ -15,6 +16,7 @@ import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.state.BrokerView;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,6 +28,7 @@ final class SiteDecider {
             .on(FoundSite.class, SiteDecider::found)
             .on(RaiseFeatureLevel.class, SiteDecider::raise)
             .on(SetLogTime.class, (decider, command) -> decider.setTime())
+            .on(SetSharedAddress.class, SiteDecider::setSharedAddress)
             .on(UpdateBranding.class, SiteDecider::updateBranding)
             .on(UpdateSecuritySettings.class, SiteDecider::updateSecurity)
             .on(UpdateSite.class, SiteDecider::update);
@@ -63,6 +66,18 @@ final class SiteDecider {
 
     private Ruling updateBranding(UpdateBranding command) {
         return change(command.expected(), site -> site.with(command.branding(), context.position()));
+    }
+
+    /** The same host keeps its creation time, and with it the CA that browsers trust. */
+    private Ruling setSharedAddress(SetSharedAddress command) {
+        long created = view.sharedAddress()
+                .filter(old -> old.host().equals(command.host()))
+                .map(SharedAddress::createdMillis)
+                .orElse(context.now().epochMillis());
+        Optional<SharedAddress> address = command.host().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SharedAddress(command.host(), command.routerId(), created));
+        return change(Optional.empty(), site -> site.withSharedAddress(address, context.position()));
     }
 
     private Ruling change(Optional<LogPosition> expected, UnaryOperator<Site> change) {

@@ -10,6 +10,7 @@ import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
@@ -80,6 +81,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
     /** The security settings; the defaults before the site is founded. */
     default SecuritySettings securitySettings() {
         return site().map(Site::securitySettings).orElse(SecuritySettings.DEFAULTS);
+    }
+
+    /** The address that the gateways share. */
+    default Optional<SharedAddress> sharedAddress() {
+        return site().flatMap(Site::sharedAddress);
     }
 
     /** The branding of the portal. */

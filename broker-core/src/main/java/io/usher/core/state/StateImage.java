@@ -112,6 +112,8 @@ public record StateImage(
                 old.featureLevel(),
                 old.security(),
                 old.branding(),
+                // A copy under another id runs beside the original, and must not take its users.
+                old.sharedAddress().filter(address -> id.equals(old.id())),
                 old.changed()));
         image.brokers = List.of();
         image.security = secured.withoutTokens();

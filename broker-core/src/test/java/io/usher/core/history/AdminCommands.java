@@ -90,7 +90,7 @@ final class AdminCommands {
     }
 
     private FeatureLevel featureLevel() {
-        return chance.percent(25) ? FeatureLevel.LAUNCHES : new FeatureLevel(chance.between(1, 4));
+        return chance.percent(25) ? FeatureLevel.highest() : new FeatureLevel(chance.between(1, 4));
     }
 
     Command updateSecuritySettings(BrokerView view) {

@@ -4,6 +4,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RemoveGateway;
+import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateBranding;
 import io.usher.core.model.broker.Branding;
 import io.usher.core.model.gateway.GatewayId;
@@ -18,12 +19,13 @@ final class GatewayCommands {
 
     static Command next(Chance chance) {
         GatewayId id = new GatewayId("gw" + chance.between(1, 2));
-        return switch (chance.between(1, 5)) {
+        return switch (chance.between(1, 6)) {
             case 1 -> new MarkGatewayDown(id);
             case 2 -> new RemoveGateway(id);
             case 3 ->
                 new UpdateBranding(
                         Optional.empty(), new Branding(chance.oneOf(List.of("", "Example")), "", "", "", ""));
+            case 4 -> new SetSharedAddress(chance.oneOf(List.of("", "10.0.0.100")), chance.between(0, 2));
             default -> new RegisterGateway(id, new GatewayProfile("1.0", "", List.of(), List.of()), chance.percent(30));
         };
     }

@@ -41,6 +41,7 @@ import io.usher.core.command.RevokeJoinToken;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SetNotificationRule;
+import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.command.SkipRenewals;
 import io.usher.core.command.StartRotation;
@@ -157,6 +158,7 @@ class CommandCompletenessTest {
                         SampleCluster.service(calls, control),
                         SampleAuthority.service(calls),
                         SampleAuthority.rotation(calls),
+                        SampleAuthority.sharedAddress(calls),
                         SampleSignIns.service(calls),
                         SampleSignIns.attempts(calls, control),
                         SampleSignIns.secondFactors(calls),
@@ -220,6 +222,7 @@ class CommandCompletenessTest {
         broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         send("notification set lost --when lost-hosts", SetNotificationRule.class);
         send("notification delete lost --yes", DeleteNotificationRule.class);
+        send("site set-address --load-balancer desk.example.net", SetSharedAddress.class);
         send("gateway remove gw1 --yes", RemoveGateway.class);
         send("token create broker", CreateJoinToken.class);
         send("certificate revoke host h1 --yes", RevokeCertificates.class);

@@ -46,6 +46,7 @@ import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
@@ -91,6 +92,7 @@ public final class FakeBroker implements AutoCloseable {
             NotificationServiceGrpc.getServiceDescriptor(),
             FolderServiceGrpc.getServiceDescriptor(),
             GatewayServiceGrpc.getServiceDescriptor(),
+            SharedAddressServiceGrpc.getServiceDescriptor(),
             SessionServiceGrpc.getServiceDescriptor(),
             SettingsServiceGrpc.getServiceDescriptor(),
             SiteServiceGrpc.getServiceDescriptor());

@@ -154,6 +154,7 @@ final class SampleBroker implements AutoCloseable {
                         cluster(neighbours()),
                         SampleAuthority.service(calls),
                         SampleAuthority.rotation(calls),
+                        SampleAuthority.sharedAddress(calls),
                         SampleSignIns.service(calls),
                         SampleSignIns.attempts(calls, control),
                         SampleSignIns.secondFactors(calls),

@@ -35,8 +35,11 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Machines of hosts, which start and stop with demand. */
     public static final FeatureLevel POWER = new FeatureLevel(4);
 
-    /** Level 4 is released and frozen: the next new command, field or decision needs level 5. */
-    private static final int HIGHEST = 4;
+    /** One address for all gateways. */
+    public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
+
+    /** Level 4 is released and frozen: a new command, field or decision needs level 5. */
+    private static final int HIGHEST = 5;
 
     public FeatureLevel {
         Range.require("feature level", value, 1, Integer.MAX_VALUE);

@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.security.Former;
 import io.usher.core.model.security.SecuritySettings;
@@ -26,6 +27,7 @@ public record Site(
         @AddedLater(level = 2) FeatureLevel featureLevel,
         @AddedLater(level = 4) Optional<SecuritySettings> security,
         @AddedLater(level = 4) Optional<Branding> branding,
+        @AddedLater(level = 5) Optional<SharedAddress> sharedAddress,
         LogPosition changed)
         implements Former {
 
@@ -35,7 +37,7 @@ public record Site(
 
     /** A site with the default security settings. */
     public Site(SiteId id, String displayName, SiteSettings settings, FeatureLevel featureLevel, LogPosition changed) {
-        this(id, displayName, settings, featureLevel, Optional.empty(), Optional.empty(), changed);
+        this(id, displayName, settings, featureLevel, Optional.empty(), Optional.empty(), Optional.empty(), changed);
     }
 
     public SecuritySettings securitySettings() {
@@ -45,22 +47,27 @@ public record Site(
     /** The site with other security settings. */
     public Site with(SecuritySettings newSecurity, LogPosition position) {
         Optional<SecuritySettings> own = Optional.of(newSecurity).filter(not(SecuritySettings.DEFAULTS::equals));
-        return new Site(id, displayName, settings, featureLevel, own, branding, position);
+        return new Site(id, displayName, settings, featureLevel, own, branding, sharedAddress, position);
     }
 
     /** The site with another branding. */
     public Site with(Branding newBranding, LogPosition position) {
         Optional<Branding> own = Optional.of(newBranding).filter(not(Branding.NONE::equals));
-        return new Site(id, displayName, settings, featureLevel, security, own, position);
+        return new Site(id, displayName, settings, featureLevel, security, own, sharedAddress, position);
+    }
+
+    /** The site with another shared address, or without one. */
+    public Site withSharedAddress(Optional<SharedAddress> address, LogPosition position) {
+        return new Site(id, displayName, settings, featureLevel, security, branding, address, position);
     }
 
     /** The site with other settings. */
     public Site with(String newName, SiteSettings newSettings, LogPosition position) {
-        return new Site(id, newName, newSettings, featureLevel, security, branding, position);
+        return new Site(id, newName, newSettings, featureLevel, security, branding, sharedAddress, position);
     }
 
     /** The site at another feature level. */
     public Site with(FeatureLevel newLevel, LogPosition position) {
-        return new Site(id, displayName, settings, newLevel, security, branding, position);
+        return new Site(id, displayName, settings, newLevel, security, branding, sharedAddress, position);
     }
 }

@@ -1,8 +1,10 @@
 package io.usher.core.model.gateway;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a gateway reports about itself.
@@ -11,7 +13,11 @@ import java.util.List;
  * @param rdpAddresses where it listens for RDP clients
  */
 public record GatewayProfile(
-        String version, String portalAddress, List<String> rdpAddresses, List<GatewayCertificate> certificates) {
+        String version,
+        String portalAddress,
+        List<String> rdpAddresses,
+        List<GatewayCertificate> certificates,
+        @AddedLater(level = 5) Optional<VirtualIpStatus> virtualIp) {
 
     public static final int MAX_ADDRESSES = 64;
 
@@ -28,5 +34,15 @@ public record GatewayProfile(
         Range.require("number of certificates", certificates.size(), 0, CertificateUse.values().length);
         rdpAddresses = List.copyOf(rdpAddresses);
         certificates = List.copyOf(certificates);
+    }
+
+    /** A profile that says nothing about the virtual IP. */
+    public GatewayProfile(
+            String version, String portalAddress, List<String> rdpAddresses, List<GatewayCertificate> certificates) {
+        this(version, portalAddress, rdpAddresses, certificates, Optional.empty());
+    }
+
+    public VirtualIpState virtualIpState() {
+        return virtualIp.map(VirtualIpStatus::state).orElse(VirtualIpState.NONE);
     }
 }

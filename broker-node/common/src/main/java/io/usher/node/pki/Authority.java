@@ -86,11 +86,7 @@ public final class Authority {
         try {
             X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                     self, serial(), date(now.minus(BEFORE_NOW)), date(now.plus(validity)), self, keys.getPublic());
-            JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
-            builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-            builder.addExtension(
-                    Extension.subjectKeyIdentifier, false, extensions.createSubjectKeyIdentifier(keys.getPublic()));
+            markAsAuthority(builder, keys.getPublic());
             for (Extension limit : limits) {
                 builder.addExtension(limit);
             }
@@ -98,6 +94,14 @@ public final class Authority {
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("every Java platform must have elliptic curves", e);
         }
+    }
+
+    static void markAsAuthority(X509v3CertificateBuilder builder, PublicKey key)
+            throws IOException, GeneralSecurityException {
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        builder.addExtension(
+                Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
     }
 
     /** Returns when a CA of this class issued a certificate: in log time if it says so, else by the CA's clock. */
@@ -159,7 +163,7 @@ public final class Authority {
         }
     }
 
-    private void extend(X509v3CertificateBuilder builder, Holder holder, Purpose purpose, PublicKey key)
+    void extend(X509v3CertificateBuilder builder, Holder holder, Purpose purpose, PublicKey key)
             throws IOException, GeneralSecurityException {
         JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));

@@ -75,11 +75,14 @@ public final class PortalCertificate {
         return true;
     }
 
+    /** Whether a host name has no dot, so that no CA of a portal may vouch for it. */
+    public static boolean isSingleLabel(String name) {
+        return !name.matches(".+\\..+|localhost") && !InetAddresses.isInetAddress(name);
+    }
+
     /** Returns the names without a dot. */
     public List<String> singleLabels() {
-        return names.stream()
-                .filter(name -> !name.matches(".+\\..+|localhost") && !InetAddresses.isInetAddress(name))
-                .toList();
+        return names.stream().filter(PortalCertificate::isSingleLabel).toList();
     }
 
     /**

@@ -18,6 +18,11 @@ public record PortalFiles(Path directory) {
         return directory.resolve("portal-acme.pem");
     }
 
+    /** The CA of the site's shared address, for browsers. */
+    public Path sharedAuthority() {
+        return directory.resolve("shared-ca.crt");
+    }
+
     public Path acmeAccountKey() {
         return directory.resolve("portal-acme-account.key");
     }

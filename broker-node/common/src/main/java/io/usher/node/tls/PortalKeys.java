@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
@@ -20,26 +21,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a portal's certificate by the name that the client asks for: the installed one, else the one from ACME, else
- * the gateway's own. So addresses that worked before there was a trusted certificate keep working. Files may appear,
- * change and disappear at any time. Thread-safe.
+ * the one of the site's shared address, else the gateway's own. So addresses that worked before there was a trusted
+ * certificate keep working. Files may appear, change and disappear at any time. Thread-safe.
  */
 public final class PortalKeys extends X509ExtendedKeyManager {
 
+    private static final String SHARED = "shared";
+
     private final X509ExtendedKeyManager own;
+    private final Supplier<Optional<ServerCertificate>> shared;
+    private final boolean isAtSharedAddress;
     private final List<String> preferred;
 
     /** By the names of their files, which serve as aliases. */
     private final Map<String, ServerCertificate> trusted = new ConcurrentHashMap<>();
 
-    private PortalKeys(X509ExtendedKeyManager own, List<Path> files) {
+    private PortalKeys(
+            X509ExtendedKeyManager own,
+            List<Path> files,
+            Supplier<Optional<ServerCertificate>> shared,
+            boolean isAtSharedAddress) {
+        this.shared = shared;
+        this.isAtSharedAddress = isAtSharedAddress;
         this.own = own;
         this.preferred = files.stream().map(Path::toString).toList();
     }
 
-    /** Starts to follow the files, and uses the given keys for names that none of them covers. */
-    public static PortalKeys of(PortalFiles files, X509ExtendedKeyManager own) {
+    /**
+     * Starts to follow the files, and uses the given keys for names that none of them covers.
+     *
+     * @param isAtSharedAddress whether clients that send no name have connected to the site's shared IP address
+     */
+    public static PortalKeys of(
+            PortalFiles files,
+            X509ExtendedKeyManager own,
+            Supplier<Optional<ServerCertificate>> shared,
+            boolean isAtSharedAddress) {
         List<Path> preferred = List.of(files.installed(), files.acme());
-        PortalKeys keys = new PortalKeys(own, preferred);
+        PortalKeys keys = new PortalKeys(own, preferred, shared, isAtSharedAddress);
         for (Path file : preferred) {
             WatchedFiles.followOptional(keys, file, (user, contents) -> {
                 if (contents.get(0).length == 0) {
@@ -76,21 +95,31 @@ public final class PortalKeys extends X509ExtendedKeyManager {
                         .map(name -> ((SNIHostName) name).getAsciiName())
                         .findFirst();
         // Clients that connect to an IP address send no name.
+        Optional<ServerCertificate> fitting = shared.get()
+                .filter(certificate -> asked.map(certificate::covers).orElse(isAtSharedAddress));
         return first(certificate -> asked.isPresent()
                         ? certificate.covers(asked.get())
-                        : certificate.names().stream().anyMatch(InetAddresses::isInetAddress))
+                        : certificate.names().stream()
+                                .filter(InetAddresses::isInetAddress)
+                                .anyMatch(address ->
+                                        fitting.isEmpty() || fitting.get().covers(address)))
+                .or(() -> fitting.map(certificate -> SHARED))
                 .orElseGet(() -> own.chooseEngineServerAlias(keyType, issuers, engine));
+    }
+
+    private @Nullable ServerCertificate find(String alias) {
+        return alias.equals(SHARED) ? shared.get().orElse(null) : trusted.get(alias);
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        ServerCertificate chosen = trusted.get(alias);
+        ServerCertificate chosen = find(alias);
         return chosen == null ? own.getCertificateChain(alias) : chosen.chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        ServerCertificate chosen = trusted.get(alias);
+        ServerCertificate chosen = find(alias);
         return chosen == null ? own.getPrivateKey(alias) : chosen.key();
     }
 

@@ -51,7 +51,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key, Lis
     }
 
     /** Parses the bytes of a file that has both key and chain. */
-    static ServerCertificate of(Path file, byte[] pem) throws GeneralSecurityException {
+    public static ServerCertificate of(Path file, byte[] pem) throws GeneralSecurityException {
         TlsIdentity identity = TlsIdentity.of(file, pem, file, pem);
         return of(identity.chain(), identity.key());
     }

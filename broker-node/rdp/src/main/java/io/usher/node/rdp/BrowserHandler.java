@@ -103,7 +103,7 @@ final class BrowserHandler extends ChannelInboundHandlerAdapter {
                 .group(client.eventLoop())
                 .channel(Sockets.connectingToFile())
                 .handler(new SpliceHandler(client))
-                .connect(Sockets.at(backend.server().socket()));
+                .connect(Sockets.at(backend.server().socket().apply(ClientOrigin.destination(client))));
         connecting.addListener(connected -> {
             if (!connected.isSuccess()) {
                 refusals.close(client, new Direction.Away("full", Sockets.errorMessage(connected.cause())));

@@ -40,7 +40,9 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HAProxyMessage header) {
             try {
-                client(header).ifPresent(named -> ClientOrigin.set(context.channel(), named));
+                client(header)
+                        .ifPresent(named -> ClientOrigin.set(
+                                context.channel(), named, InetAddresses.forString(header.destinationAddress())));
             } finally {
                 header.release();
             }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,12 +55,13 @@ public final class RdpListener implements AutoCloseable {
     /**
      * A web server behind a listener.
      *
-     * @param socket takes connections with the PROXY protocol
+     * @param socket takes connections with the PROXY protocol; chosen by the address that the client connected to
      * @param acme answers CAs that validate its names
      * @param hasTls whether it expects TLS; plain HTTP is redirected then
      * @param isProxy tests for a reverse proxy, whose connections belong to many users and have no limit per address
      */
-    public record WebServer(Path socket, AcmeResponder acme, boolean hasTls, Predicate<InetAddress> isProxy) {}
+    public record WebServer(
+            Function<InetAddress, Path> socket, AcmeResponder acme, boolean hasTls, Predicate<InetAddress> isProxy) {}
 
     /** What all connections share. */
     record Shared(

@@ -51,7 +51,7 @@ class AcmeValidationTest {
                 new RdpListener.Destinations(
                         (routing, address) -> new CompletableFuture<>(),
                         Optional.of(new RdpListener.WebServer(
-                                folder.resolve("web.sock"), responder, true, address -> false))));
+                                destination -> folder.resolve("web.sock"), responder, true, address -> false))));
     }
 
     private static void sendAndAwaitTheEnd(RdpListener listener, byte[] bytes, int length) throws Exception {

@@ -12,6 +12,7 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.gateway.GatewayWarnings;
+import io.usher.node.api.gateway.SharedAddressStatus;
 import io.usher.node.api.mapping.ReplicaStatusMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.membership.BrokerFacts;
@@ -150,8 +151,9 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                 all.add(silent ? ReplicaStatusMapping.withContact(status, own.replica()) : status);
             }
             ClusterSummary picture = new ClusterSummary(all, standbys);
-            return GetClusterStatusResponse.newBuilder()
-                    .setHeader(header)
+            GetClusterStatusResponse.Builder response = GetClusterStatusResponse.newBuilder();
+            known.address().toProto().ifPresent(response::setSharedAddress);
+            return response.setHeader(header)
                     .setSiteId(siteId)
                     .addAllBrokers(picture.brokers())
                     .setHasQuorum(picture.hasQuorum())
@@ -197,7 +199,12 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** Reads the site's settings from the state of the asked broker. */
-    private record Known(FeatureLevel featureLevel, List<String> disabled, List<String> warnings, PowerWarnings power) {
+    private record Known(
+            FeatureLevel featureLevel,
+            List<String> disabled,
+            List<String> warnings,
+            PowerWarnings power,
+            SharedAddressStatus address) {
 
         static Known of(BrokerView view) {
             return new Known(
@@ -208,7 +215,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .toList(),
                     Stream.concat(GatewayWarnings.of(view).stream(), SecurityWarnings.of(view).stream())
                             .toList(),
-                    PowerWarnings.of(view));
+                    PowerWarnings.of(view),
+                    SharedAddressStatus.of(view));
         }
     }
 

@@ -28,6 +28,8 @@ import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.enrollment.EnrollmentGrpc;
 import io.usher.node.api.enrollment.OwnSite;
+import io.usher.node.api.gateway.SharedAddressGrpc;
+import io.usher.node.api.gateway.SharedCertificates;
 import io.usher.node.api.mapping.RoleMapping;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerFacts;
@@ -71,6 +73,7 @@ import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.BrokerKey;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.tls.ReloadedTrust;
+import io.usher.node.wire.VirtualIps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -79,6 +82,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -159,6 +163,7 @@ final class BrokerServices {
                 cluster,
                 new SignInGrpc(calls, door),
                 enrollment(calls),
+                sharedAddress(calls),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, parts, threads),
                 logons(calls, notices, door),
@@ -221,6 +226,13 @@ final class BrokerServices {
                 config.api().advertise().toString(),
                 settings.administrators());
         return new EnrollmentGrpc(calls, tlsDirectory(), site, Clock.systemUTC());
+    }
+
+    private SharedAddressGrpc sharedAddress(Calls calls) {
+        return new SharedAddressGrpc(
+                calls,
+                new SharedCertificates(tlsDirectory(), threads.disk()),
+                address -> CompletableFuture.supplyAsync(() -> VirtualIps.isInUse(address), threads.probes()));
     }
 
     private Optional<TlsDirectory> tlsDirectory() {

@@ -151,6 +151,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(new ResourceGrpc(calls))
                 .addService(new FolderGrpc(calls))
                 .addService(new GatewayGrpc(calls))
+                .addService(SampleAuthority.sharedAddress(calls))
                 .addService(new HostGrpc(calls, watches))
                 .addService(new SessionGrpc(calls, tickets(), watches))
                 .addService(new QueueGrpc(calls, waiting))

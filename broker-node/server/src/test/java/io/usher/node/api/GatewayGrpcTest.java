@@ -11,6 +11,7 @@ import io.usher.proto.v1.Gateway;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.ListGatewaysRequest;
 import io.usher.proto.v1.RegisterGatewayRequest;
+import io.usher.proto.v1.VirtualIpStatus;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,7 @@ class GatewayGrpcTest {
 
     @BeforeEach
     void upgrade() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
     }
 
     @AfterEach
@@ -49,6 +50,17 @@ class GatewayGrpcTest {
         register(Gateway.newBuilder().setName("gateways/west"));
 
         assertThat(names()).containsExactly("gateways/east", "gateways/west");
+    }
+
+    @Test
+    void aReportAboutTheVirtualIpIsAcceptedBeforeTheUpgradeIsFinished() {
+        actAs(List.of("cn:gw2"));
+
+        register(Gateway.newBuilder()
+                .setName("gateways/east")
+                .setVirtualIp(VirtualIpStatus.newBuilder().setState(VirtualIpStatus.State.STATE_NONE)));
+
+        assertThat(names()).containsExactly("gateways/east");
     }
 
     @Test

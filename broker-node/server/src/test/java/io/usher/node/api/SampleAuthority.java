@@ -8,6 +8,8 @@ import io.usher.node.api.authority.RotatingBrokers;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.enrollment.EnrollmentGrpc;
 import io.usher.node.api.enrollment.OwnSite;
+import io.usher.node.api.gateway.SharedAddressGrpc;
+import io.usher.node.api.gateway.SharedCertificates;
 import io.usher.node.pki.AuthorityCopy;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
@@ -50,6 +52,14 @@ public final class SampleAuthority {
                 Optional.of(DIRECTORY),
                 new OwnSite(new SiteId("bremen"), new BrokerId("b1"), "b1.example:7400", List.of()),
                 Clock.systemUTC());
+    }
+
+    /** The service for the shared address, in a network where only 10.0.0.1 answers. */
+    public static SharedAddressGrpc sharedAddress(Calls calls) {
+        return new SharedAddressGrpc(
+                calls,
+                new SharedCertificates(Optional.of(DIRECTORY), Runnable::run),
+                address -> CompletableFuture.completedFuture(address.equals("10.0.0.1")));
     }
 
     /** The service for its rotation, which no primary drives. */

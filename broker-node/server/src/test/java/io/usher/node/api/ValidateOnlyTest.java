@@ -167,6 +167,8 @@ class ValidateOnlyTest {
         change("UpdateBranding", "branding { title: 'Example' }");
         api.broker.apply(
                 new RegisterGateway(new GatewayId("gw1"), new GatewayProfile("1", "", List.of(), List.of()), true));
+        change("SetSharedAddress", "shared_address { load_balancer: 'desk.example.net' }");
+        change("RemoveSharedAddress", "");
         change("RemoveGateway", "name: 'gateways/gw1'");
         change("AddHost", "host_id: 'win7' host { pool: 'pools/office' agentless_address: 'win7:3389' }");
         change("CreatePool", "pool_id: 'spare'");

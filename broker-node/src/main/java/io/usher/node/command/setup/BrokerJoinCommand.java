@@ -111,6 +111,6 @@ public final class BrokerJoinCommand extends JoinCommand {
         if (hasAnotherGateway()) {
             out.println("Its existing gateway was not changed.");
         }
-        portal.report(out, folders());
+        portal.report(out, folders(), new LocalBroker(folders()).sharedAddress());
     }
 }

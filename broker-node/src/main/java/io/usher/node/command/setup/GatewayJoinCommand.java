@@ -135,6 +135,6 @@ public final class GatewayJoinCommand extends JoinCommand {
             return;
         }
         out.println("RDP clients that connect to this machine with a user name get " + resource + ".");
-        portal.report(out, folders());
+        portal.report(out, folders(), Optional.empty());
     }
 }

@@ -8,6 +8,9 @@ import io.usher.node.config.Address;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
+import io.usher.proto.v1.GetClusterStatusRequest;
+import io.usher.proto.v1.GetClusterStatusResponse;
+import io.usher.proto.v1.SharedAddress;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +28,15 @@ public record LocalBroker(MachineFolders folders) {
         return new BrokerClient(
                 BrokerChannels.plain(),
                 new CallSettings(List.of(Address.of(folders.brokerSocket())), TIMEOUT, Optional.empty(), PAUSE));
+    }
+
+    /** Returns the address that the gateways of its site share. */
+    Optional<SharedAddress> sharedAddress() {
+        try (BrokerClient broker = connect()) {
+            GetClusterStatusResponse status = broker.call(
+                    ClusterServiceGrpc.getGetClusterStatusMethod(), GetClusterStatusRequest.getDefaultInstance());
+            return status.hasSharedAddress() ? Optional.of(status.getSharedAddress()) : Optional.empty();
+        }
     }
 
     /** What it lacks for a vote in its site; empty when it has one and follows a primary, or is the primary. */

@@ -6,10 +6,13 @@ import io.usher.node.config.Address;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.tls.PortalFiles;
+import io.usher.proto.v1.SharedAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +57,11 @@ final class PortalSetup {
         String url() {
             HostAndPort host = HostAndPort.fromHost(names.get(0));
             return "https://" + (listen.port() == HTTPS_PORT ? host : host.withDefaultPort(listen.port())) + "/";
+        }
+
+        Portal at(SharedAddress shared) {
+            return new Portal(
+                    listen, List.of(shared.hasVirtualIp() ? shared.getVirtualIp() : shared.getLoadBalancer()));
         }
 
         Optional<String> missing() {
@@ -126,20 +134,24 @@ final class PortalSetup {
     }
 
     /** Says where the portal is, or why there is none. Returns its address, if there is one. */
-    Optional<String> report(PrintWriter out, MachineFolders folders) {
+    Optional<String> report(PrintWriter out, MachineFolders folders, Optional<SharedAddress> shared) {
         obstacle.ifPresent(why -> {
             out.println();
             out.println("The portal was not set up: this machine cannot listen on " + listen + " (" + why + ").");
             out.println("To get one, free the port or choose another with --portal-listen, and run the command again.");
         });
-        planned.ifPresent(portal -> {
+        Path keys = folders.certificates(Service.GATEWAY);
+        Path authority =
+                shared.isPresent() ? new PortalFiles(keys).sharedAuthority() : new TlsDirectory(keys).portalAuthority();
+        Optional<Portal> shown =
+                shared.isPresent() && sharedNames.isEmpty() ? planned.map(own -> own.at(shared.get())) : planned;
+        shown.ifPresent(portal -> {
             out.println();
-            out.println("Browsers warn about the portal's certificate until they trust "
-                    + new TlsDirectory(folders.certificates(Service.GATEWAY)).portalAuthority() + ".");
+            out.println("Browsers warn about the portal's certificate until they trust " + authority + ".");
             out.println("Users sign in and open their desktops at:");
             out.println("  " + portal.url());
         });
-        return planned.map(Portal::url);
+        return shown.map(Portal::url);
     }
 
     /** Reads the address to listen on. */

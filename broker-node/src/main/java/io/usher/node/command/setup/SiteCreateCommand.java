@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Founds a site on this machine. */
@@ -31,7 +32,10 @@ import picocli.CommandLine.Parameters;
                     + " the commands that add more brokers, hosts and users. Run it as root. If it fails or is"
                     + " interrupted, it is safe to run again."
         },
-        footer = {"  usher site create bremen", "  usher site create bremen --pool office --address m1.example.net"})
+        footer = {
+            "  usher site create bremen --virtual-ip 10.0.0.100",
+            "  usher site create bremen --pool office --address m1.example.net"
+        })
 public final class SiteCreateCommand extends SetupCommand {
     private static final int API_PORT = 7400;
 
@@ -51,6 +55,14 @@ public final class SiteCreateCommand extends SetupCommand {
             paramLabel = "NAME",
             description = "Name of the first administrator. Default: the user who ran sudo, or admin.")
     private Optional<String> administrator = Optional.empty();
+
+    @Option(
+            names = "--virtual-ip",
+            paramLabel = "ADDRESS",
+            converter = VirtualIpStep.Converter.class,
+            description = "An unused IPv4 address in this subnet, at which users reach the site. keepalived moves it"
+                    + " to another machine when its holder fails.")
+    private Optional<String> virtualIp = Optional.empty();
 
     @Mixin
     private NameOptions names;
@@ -83,7 +95,16 @@ public final class SiteCreateCommand extends SetupCommand {
                 new GrantedRole(broker, Role.ROLE_ADMIN, "cn:" + administrator())));
         steps.add(new CreatedPool(broker, pool));
         steps.addAll(portal.besideBroker(this, id, List.of(api)));
+        virtualIp.map(this::virtualIpStep).ifPresent(steps::add);
         return new SetupPlan(steps);
+    }
+
+    private SetupStep virtualIpStep(String address) {
+        if (!portal.listensEverywhere()) {
+            throw new ParameterException(
+                    spec().commandLine(), "--virtual-ip needs a portal on 0.0.0.0, and its port must be free");
+        }
+        return new VirtualIpStep(address, folders(), programs());
     }
 
     /** What a broker is called by others and by itself. */
@@ -106,7 +127,7 @@ public final class SiteCreateCommand extends SetupCommand {
         out.println("On your own machine, to administer the site as " + administrator() + ":");
         out.println("  usher login "
                 + token(of(Purpose.PURPOSE_USER).setUser(administrator()).setMaxUses(1)));
-        Optional<String> url = portal.report(out, folders());
+        Optional<String> url = portal.report(out, folders(), new LocalBroker(folders()).sharedAddress());
         if (url.isPresent()) {
             out.println("After 'usher login', this command prints a link that signs you in to the console there:");
             out.println("  usher console --url " + url.get());

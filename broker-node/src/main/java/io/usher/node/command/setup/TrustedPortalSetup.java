@@ -13,6 +13,7 @@ import io.usher.node.pki.PemContents;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.tls.PortalFiles;
 import io.usher.node.tls.ServerCertificate;
+import io.usher.proto.v1.SharedAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -97,13 +98,18 @@ final class TrustedPortalSetup {
         return withCertificate(steps, command.folders());
     }
 
+    /** Whether a portal is planned that listens on all addresses of the machine. */
+    boolean listensEverywhere() {
+        return planned.filter(present -> present.listen().isWildcard()).isPresent();
+    }
+
     /** Returns the configuration of a gateway with the planned order in it. */
     String withAcme(String gateway) {
         return ordered.map(settings -> ServiceText.withAcme(gateway, settings)).orElse(gateway);
     }
 
     /** See {@link PortalSetup#report}. Says nothing of warnings where browsers show none. */
-    Optional<String> report(PrintWriter out, MachineFolders folders) {
+    Optional<String> report(PrintWriter out, MachineFolders folders, Optional<SharedAddress> shared) {
         Optional<String> trusted =
                 planned.filter(present -> isTrusted(present, folders)).map(Portal::url);
         trusted.ifPresent(url -> {
@@ -111,7 +117,7 @@ final class TrustedPortalSetup {
             out.println("Users sign in and open their desktops at:");
             out.println("  " + url);
         });
-        return trusted.or(() -> portal.report(out, folders));
+        return trusted.or(() -> portal.report(out, folders, shared));
     }
 
     private static boolean isTrusted(Portal portal, MachineFolders folders) {

@@ -69,6 +69,9 @@ public final class ClusterCommand extends CommandGroup {
         private void remarks(GetClusterStatusResponse response, Printer printer) {
             PrintWriter err = spec().commandLine().getErr();
             if (printer.isForPeople()) {
+                if (response.hasSharedAddress()) {
+                    printer.line(SharedAddressCommands.describe(response.getSharedAddress()));
+                }
                 UnfinishedUpgradeNote.of(response).ifPresent(printer::line);
                 for (BrokerStatus status : response.getBrokersList()) {
                     if (!status.getError().isEmpty()) {

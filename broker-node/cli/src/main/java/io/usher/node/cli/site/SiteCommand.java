@@ -40,6 +40,8 @@ import picocli.CommandLine.Option;
         subcommands = {
             SiteCommand.Get.class,
             SiteCommand.Update.class,
+            SharedAddressCommands.Set.class,
+            SharedAddressCommands.Remove.class,
             SiteUpgradeCommand.class,
             SettingsCommand.Export.class,
             SettingsCommand.Copy.class

@@ -12,6 +12,8 @@ import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class HealthRoute implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(HealthRoute.class);
 
-    /** Longer than an election, so that an election does not move a floating IP address. */
+    /** Longer than an election, so that an election does not take the gateway out of a load balancer. */
     private static final Duration LIMIT = Duration.ofSeconds(3);
     /** The endpoint is unauthenticated, so the result is cached for this long. */
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -35,6 +37,7 @@ final class HealthRoute implements Handler<RoutingContext> {
     private static final Duration BETWEEN_CONTACTS = Duration.ofSeconds(61);
 
     private final Supplier<CompletionStage<?>> read;
+    private volatile boolean hasPassed;
 
     HealthRoute(SiteClient brokers) {
         ListSessionsRequest request =
@@ -52,11 +55,26 @@ final class HealthRoute implements Handler<RoutingContext> {
                 FRESH);
     }
 
+    void addTo(Router router, Vertx vertx) {
+        keepInTouch(vertx);
+        router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(this);
+        router.get("/healthz/drain").handler(this::drainIfFailing);
+    }
+
+    /**
+     * Answers at once, with the previous result. So a load balancer can tell a dead gateway from one without brokers,
+     * whose open desktops still work. HAProxy takes 404 to mean: keep the connections, but send no new ones.
+     */
+    private void drainIfFailing(RoutingContext context) {
+        read.get().whenComplete((answer, cause) -> hasPassed = cause == null);
+        context.response().setStatusCode(hasPassed ? 200 : 404).end();
+    }
+
     /**
      * Checks now and then every minute. This keeps a connection ready for the first user, and lets an idle gateway
      * discover new brokers before the configured ones fail.
      */
-    void keepInTouch(Vertx vertx) {
+    private void keepInTouch(Vertx vertx) {
         vertx.setPeriodic(
                 0,
                 BETWEEN_CONTACTS.toMillis(),

@@ -9,29 +9,24 @@ import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.oidc.OidcClient;
-import io.usher.node.tls.PortalKeys;
-import io.usher.node.tls.ReloadedTls;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Predicate;
-import javax.net.ssl.X509ExtendedKeyManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,11 +51,14 @@ public final class Portal implements AutoCloseable {
     private final Vertx vertx;
     private final Path socket;
     private final Optional<Directory> directory;
+    private final Optional<PortalTls> tls;
     private final BrowserRules rules;
     private final PortalConfig config;
 
-    private Portal(Vertx vertx, Path socket, Optional<Directory> directory, BrowserRules rules, PortalConfig config) {
-        this.rules = rules;
+    private Portal(
+            Vertx vertx, Path socket, Optional<Directory> directory, Optional<PortalTls> tls, PortalConfig config) {
+        this.tls = tls;
+        this.rules = new BrowserRules(host -> tls.isPresent() && tls.get().isTrusted(host), config.proxies());
         this.config = config;
         this.vertx = vertx;
         this.socket = socket;
@@ -81,9 +79,9 @@ public final class Portal implements AutoCloseable {
             SessionReachability reachability,
             PrometheusRegistry registry)
             throws IOException {
-        HttpServerOptions options = options();
-        BrowserRules rules = new BrowserRules(
-                config.tls().isPresent() ? secure(options, config.tls().get()) : host -> false, config.proxies());
+        Optional<PortalTls> tls = config.tls().isPresent()
+                ? Optional.of(new PortalTls(config.tls().get()))
+                : Optional.empty();
         Optional<OidcClient> provider = config.oidc().isPresent()
                 ? Optional.of(new OidcClient(config.oidc().get()))
                 : Optional.empty();
@@ -96,13 +94,14 @@ public final class Portal implements AutoCloseable {
                 .setEventLoopPoolSize(threads)
                 .setPreferNativeTransport(true)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-        Portal portal = new Portal(vertx, socket, directory, rules, config);
+        Portal portal = new Portal(vertx, socket, directory, tls, config);
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
         Router router = portal.routes(new Assigner(brokers, gateway, reachability), passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
-                    () -> context -> portal.listen(options, router), new DeploymentOptions().setInstances(threads)));
+                    () -> context -> Future.all(portal.listen(router, false), portal.listen(router, true)),
+                    new DeploymentOptions().setInstances(threads)));
         } catch (CompletionException e) {
             portal.close();
             throw new IOException("cannot serve the portal at " + socket + ": " + e.getMessage(), e);
@@ -121,14 +120,6 @@ public final class Portal implements AutoCloseable {
                 // RDP compresses its own graphics.
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setPerMessageWebSocketCompressionSupported(false);
-    }
-
-    /** Turns TLS on, and returns which host names have a certificate that is not the gateway's own. */
-    private static Predicate<String> secure(HttpServerOptions options, PortalConfig.Tls tls) throws IOException {
-        X509ExtendedKeyManager configured = ReloadedTls.key(tls.certificate(), tls.key());
-        Optional<PortalKeys> byName = tls.trustedFiles().map(files -> PortalKeys.of(files, configured));
-        options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(byName.isPresent() ? byName.get() : configured));
-        return host -> byName.map(keys -> keys.isTrusted(host)).orElse(true);
     }
 
     private Router routes(
@@ -157,9 +148,7 @@ public final class Portal implements AutoCloseable {
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         addSockets(router, brokers, cookies, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
-        HealthRoute health = new HealthRoute(brokers);
-        health.keepInTouch(vertx);
-        router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(health);
+        new HealthRoute(brokers).addTo(router, vertx);
         addPages(router);
         // Otherwise Vert.x logs every malformed URL, and anyone can send those.
         router.errorHandler(400, replies::failed);
@@ -181,16 +170,30 @@ public final class Portal implements AutoCloseable {
         router.get().handler(Replies.files("", new StaticFiles("/io/usher/node/gateway/portal/pages")));
     }
 
-    private Future<?> listen(HttpServerOptions options, Router router) {
+    private Future<?> listen(Router router, boolean isSharedAddress) {
+        HttpServerOptions options = options();
+        tls.ifPresent(present -> present.secure(options, isSharedAddress));
         return vertx.createHttpServer(options)
                 .requestHandler(router)
                 .exceptionHandler(cause -> LOG.debug("a browser's connection failed", cause))
-                .listen(SocketAddress.domainSocketAddress(socket.toString()));
+                .listen(SocketAddress.domainSocketAddress((isSharedAddress ? sharedSocket() : socket).toString()));
     }
 
-    /** Returns the socket at which it takes connections, each with a header of the PROXY protocol. */
-    public Path socket() {
-        return socket;
+    /**
+     * Returns the socket for connections to an address, each with a header of the PROXY protocol. The shared address
+     * has its own, because a client that connects to an IP address sends no name by which to choose the certificate.
+     */
+    public Path socket(InetAddress destination) {
+        return tls.isPresent() && tls.get().isShared(destination) ? sharedSocket() : socket;
+    }
+
+    private Path sharedSocket() {
+        return socket.resolveSibling("all.sock");
+    }
+
+    /** Returns its certificates; empty if it serves plain HTTP. */
+    public Optional<PortalTls> tls() {
+        return tls;
     }
 
     @Override
@@ -199,6 +202,7 @@ public final class Portal implements AutoCloseable {
         directory.ifPresent(Directory::close);
         try {
             Files.deleteIfExists(socket);
+            Files.deleteIfExists(sharedSocket());
             Files.delete(socket.getParent());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot remove " + socket, e);

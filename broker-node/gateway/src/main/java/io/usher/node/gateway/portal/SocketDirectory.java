@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The private directory of the portal's socket. A service has it below /run, because systemd-tmpfiles deletes old files
  * in the service's private /tmp, even a socket that is in use.
  */
-final class SocketDirectory {
+public final class SocketDirectory {
 
     private static final String PREFIX = "usher-portal-";
 
@@ -18,13 +19,18 @@ final class SocketDirectory {
 
     /** Creates it in the runtime directory that systemd names; without one, among the temporary files. */
     static Path create(Map<String, String> environment) throws IOException {
-        for (String name :
-                Splitter.on(':').omitEmptyStrings().split(environment.getOrDefault("RUNTIME_DIRECTORY", ""))) {
-            // The variable may be inherited from a service of another user.
-            if (Files.isWritable(Path.of(name))) {
-                return Files.createTempDirectory(Path.of(name), PREFIX);
-            }
-        }
-        return Files.createTempDirectory(PREFIX);
+        Optional<Path> parent = runtimeDirectory(environment);
+        return parent.isPresent() ? Files.createTempDirectory(parent.get(), PREFIX) : Files.createTempDirectory(PREFIX);
+    }
+
+    /** Returns the runtime directory that systemd names. */
+    public static Optional<Path> runtimeDirectory(Map<String, String> environment) {
+        return Splitter.on(':')
+                .omitEmptyStrings()
+                .splitToStream(environment.getOrDefault("RUNTIME_DIRECTORY", ""))
+                .map(Path::of)
+                // The variable may be inherited from a service of another user.
+                .filter(Files::isWritable)
+                .findFirst();
     }
 }

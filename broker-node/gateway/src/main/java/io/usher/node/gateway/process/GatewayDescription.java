@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a gateway reports about itself. */
-record GatewayDescription(GatewayConfig config, String version) {
+record GatewayDescription(GatewayConfig config, String version, VirtualIp virtualIp) {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayDescription.class);
 
@@ -29,7 +29,8 @@ record GatewayDescription(GatewayConfig config, String version) {
         Gateway.Builder gateway =
                 Gateway.newBuilder().setName("gateways/" + config.name()).setVersion(version);
         config.portal()
-                .ifPresent(portal -> gateway.setPortalAddress(portal.listen().toString()));
+                .ifPresent(portal ->
+                        gateway.setPortalAddress(portal.listen().toString()).setVirtualIp(virtualIp.status()));
         config.ports().stream()
                 .limit(GatewayProfile.MAX_ADDRESSES)
                 .forEach(port -> gateway.addRdpAddresses(port.listen().toString()));

@@ -17,6 +17,7 @@ import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.config.PublishedPort;
 import io.usher.node.gateway.portal.Portal;
 import io.usher.node.gateway.portal.PortalRenewal;
+import io.usher.node.gateway.portal.SocketDirectory;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
@@ -76,6 +77,7 @@ public final class GatewayProcess implements AutoCloseable {
     private Optional<AgentlessHosts> agentless = Optional.empty();
     private Optional<MonitoringPort> monitoring = Optional.empty();
     private Optional<GatewayReports> reports = Optional.empty();
+    private Optional<SharedAddressFollower> sharedAddress = Optional.empty();
 
     private GatewayProcess(SiteClient client) {
         this.client = client;
@@ -93,8 +95,12 @@ public final class GatewayProcess implements AutoCloseable {
             renewal.repeat(node.client::call);
             new LearnedBrokers(config.brokers(), config.tls()).repeat(node.client::call);
         });
-        node.reports =
-                Optional.of(new GatewayReports(node.client, new GatewayDescription(config, BuildVersion.text())));
+        VirtualIp virtualIp = new VirtualIp(
+                SocketDirectory.runtimeDirectory(System.getenv()),
+                config.portal().filter(portal -> portal.listen().isWildcard()).isPresent());
+        node.sharedAddress = node.portal.map(portal -> new SharedAddressFollower(node.client, portal.tls(), virtualIp));
+        node.reports = Optional.of(
+                new GatewayReports(node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp)));
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
@@ -164,7 +170,7 @@ public final class GatewayProcess implements AutoCloseable {
                 new RdpListener.Destinations(
                         router,
                         Optional.of(new RdpListener.WebServer(
-                                opened.socket(),
+                                opened::socket,
                                 challenges,
                                 settings.tls().isPresent(),
                                 settings.proxies()::contains))));
@@ -205,6 +211,7 @@ public final class GatewayProcess implements AutoCloseable {
     @Override
     public void close() {
         monitoring.ifPresent(MonitoringPort::close);
+        sharedAddress.ifPresent(SharedAddressFollower::close);
         acme.ifPresent(AcmeRenewal::close);
         listeners.forEach(RdpListener::close);
         portal.ifPresent(Portal::close);

@@ -1,11 +1,13 @@
 package io.usher.node.gateway.process;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.RegisterGatewayRequest;
+import io.usher.proto.v1.VirtualIpStatus.State;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,12 +34,23 @@ final class GatewayReports implements AutoCloseable {
             .build());
     private final Future<?> repeated;
     private volatile boolean isFailing;
+    private State reportedState = State.STATE_NONE;
 
     GatewayReports(SiteClient client, GatewayDescription description) {
         this.client = client;
         this.description = description;
         this.repeated =
                 timer.scheduleAtFixedRate(() -> report(false, INTERVAL), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::reportMove, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** A move of the virtual IP is reported without waiting for the next interval. */
+    private void reportMove() {
+        State state = description.virtualIp().state();
+        if (state != reportedState) {
+            reportedState = state;
+            report(false, INTERVAL);
+        }
     }
 
     private void report(boolean stopping, Duration timeout) {
@@ -61,8 +74,9 @@ final class GatewayReports implements AutoCloseable {
     @Override
     public void close() {
         repeated.cancel(false);
-        timer.shutdown();
-        if (!isFailing) {
+        // A report that is still under way would mark the gateway as up again.
+        boolean isIdle = MoreExecutors.shutdownAndAwaitTermination(timer, LAST_REPORT_TIMEOUT);
+        if (isIdle && !isFailing) {
             report(true, LAST_REPORT_TIMEOUT);
         }
     }

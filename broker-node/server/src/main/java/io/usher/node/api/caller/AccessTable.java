@@ -33,6 +33,7 @@ import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SettingsServiceGrpc;
 import io.usher.proto.v1.ShadowServiceGrpc;
+import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
@@ -138,6 +139,8 @@ public final class AccessTable {
         rows(GatewayServiceGrpc.SERVICE_NAME, READERS, "ListGateways");
         rows(GatewayServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RemoveGateway");
         rows(GatewayServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "RegisterGateway");
+        rows(SharedAddressServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetSharedAddress", "RemoveSharedAddress");
+        rows(SharedAddressServiceGrpc.SERVICE_NAME, roles(Role.PORTAL), "GetPortalIdentity");
         rows(BackupServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SaveBackup");
         rows(ClusterServiceGrpc.SERVICE_NAME, READERS, "GetClusterStatus", "GetBrokerStatus", "GetStateDigest");
         rows(ClusterServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetLogTime");

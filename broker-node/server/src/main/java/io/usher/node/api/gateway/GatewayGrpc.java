@@ -1,13 +1,15 @@
 package io.usher.node.api.gateway;
 
 import io.grpc.stub.StreamObserver;
-import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RemoveGateway;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.Caller;
+import io.usher.node.api.caller.Identity;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.ListGatewaysRequest;
 import io.usher.proto.v1.ListGatewaysResponse;
@@ -55,9 +57,9 @@ public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase
     @Override
     public void registerGateway(RegisterGatewayRequest request, StreamObserver<RegisterGatewayResponse> observer) {
         calls.answer(observer, call -> {
-            RegisterGateway command =
-                    GatewayMapping.toCommand(request, Caller.current().identity());
-            return call.submit(command)
+            Identity caller = Caller.current().identity();
+            return call.read(Freshness.STALE, BrokerView::featureLevel)
+                    .thenCompose(level -> call.submit(GatewayMapping.toCommand(request, caller, level.value())))
                     .thenApply(committed -> RegisterGatewayResponse.newBuilder()
                             .setHeader(call.header(Call.accepted(committed)))
                             .build());

@@ -1,13 +1,17 @@
 package io.usher.node.api.gateway;
 
 import io.usher.core.command.RegisterGateway;
+import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.CertificateUse;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.model.gateway.VirtualIpState;
+import io.usher.core.model.gateway.VirtualIpStatus;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.field.FieldChecks;
@@ -17,6 +21,7 @@ import io.usher.node.api.mapping.Times;
 import io.usher.proto.v1.Gateway.State;
 import io.usher.proto.v1.GatewayCertificate.Kind;
 import io.usher.proto.v1.RegisterGatewayRequest;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Maps gateways and their reports. */
@@ -27,10 +32,13 @@ final class GatewayMapping {
     private static final EnumMapping<CertificateUse, Kind> KINDS =
             EnumMapping.of(CertificateUse.class, Kind.class, "KIND_");
 
+    private static final EnumMapping<VirtualIpState, io.usher.proto.v1.VirtualIpStatus.State> VIRTUAL_IP_STATES =
+            EnumMapping.of(VirtualIpState.class, io.usher.proto.v1.VirtualIpStatus.State.class, "STATE_");
+
     private GatewayMapping() {}
 
     /** A gateway that has joined can report only for itself, so it cannot hide that another one is down. */
-    static RegisterGateway toCommand(RegisterGatewayRequest request, Identity caller) {
+    static RegisterGateway toCommand(RegisterGatewayRequest request, Identity caller, FeatureLevel level) {
         io.usher.proto.v1.Gateway given = request.getGateway();
         boolean hasJoined = caller.names().contains(JoinPurpose.GATEWAY.unit());
         FieldChecks checks = new FieldChecks();
@@ -44,13 +52,23 @@ final class GatewayMapping {
                         given.getRdpAddressesList(),
                         given.getCertificatesList().stream()
                                 .map(GatewayMapping::toCore)
-                                .toList()));
+                                .toList(),
+                        given.hasVirtualIp() && level.covers(FeatureLevel.SHARED_ADDRESS)
+                                ? Optional.of(toCore(given.getVirtualIp()))
+                                : Optional.empty()));
         return checks.result(() -> new RegisterGateway(id.get(), profile.get(), request.getStopping()));
     }
 
     private static GatewayCertificate toCore(io.usher.proto.v1.GatewayCertificate given) {
         return new GatewayCertificate(
                 KINDS.toCore(given.getKind()), Times.time(given.getStartTime()), Times.time(given.getExpireTime()));
+    }
+
+    private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given) {
+        return new VirtualIpStatus(
+                VIRTUAL_IP_STATES.toCore(given.getState()),
+                given.getSubnetsList().stream().map(AddressRange::new).toList(),
+                Times.duration(given.getHeld()));
     }
 
     static io.usher.proto.v1.Gateway toProto(Gateway gateway, LogTime now) {
@@ -69,6 +87,13 @@ final class GatewayMapping {
                     .setExpireTime(Times.of(certificate.notAfter()))
                     .setExpiring(certificate.isExpiring(now));
         }
+        profile.virtualIp()
+                .ifPresent(status -> shown.getVirtualIpBuilder()
+                        .setState(VIRTUAL_IP_STATES.toProto(status.state()))
+                        .addAllSubnets(status.subnets().stream()
+                                .map(AddressRange::value)
+                                .toList())
+                        .setHeld(Times.of(status.held())));
         return shown.build();
     }
 }

@@ -29,6 +29,7 @@ public final class GatewayWarnings {
                 warnings.add(expiry(gateway, certificate, view.now()));
             }
         }
+        warnings.addAll(SharedAddressStatus.of(view).warnings());
         return warnings;
     }
 

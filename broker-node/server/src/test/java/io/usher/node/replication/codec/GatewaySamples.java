@@ -4,7 +4,9 @@ import io.usher.core.command.Command;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RemoveGateway;
+import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateBranding;
+import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.Branding;
@@ -14,6 +16,9 @@ import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.model.gateway.VirtualIpState;
+import io.usher.core.model.gateway.VirtualIpStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,16 +34,25 @@ final class GatewaySamples {
                     "0.2.0",
                     "0.0.0.0:443",
                     List.of("0.0.0.0:3389"),
-                    List.of(new GatewayCertificate(CertificateUse.ACME, new LogTime(1_000), new LogTime(9_000)))),
+                    List.of(new GatewayCertificate(CertificateUse.ACME, new LogTime(1_000), new LogTime(9_000))),
+                    Optional.of(new VirtualIpStatus(
+                            VirtualIpState.HOLDER, List.of(new AddressRange("10.0.0.0/24")), Duration.ofSeconds(2)))),
             GatewayState.STOPPED,
             new LogTime(2_000),
             new LogTime(3_000));
 
     static final List<Command> COMMANDS = List.of(
-            new RegisterGateway(GATEWAY.id(), GATEWAY.profile(), true),
+            new RegisterGateway(GATEWAY.id(), withoutVirtualIp(GATEWAY.profile()), true),
+            new SetSharedAddress("10.0.0.100", 7),
             new MarkGatewayDown(GATEWAY.id()),
             new RemoveGateway(GATEWAY.id()),
             new UpdateBranding(Optional.of(new LogPosition(7, 1)), BRANDING));
 
     private GatewaySamples() {}
+
+    /** As in the logs of feature level 4. */
+    private static GatewayProfile withoutVirtualIp(GatewayProfile profile) {
+        return new GatewayProfile(
+                profile.version(), profile.portalAddress(), profile.rdpAddresses(), profile.certificates());
+    }
 }

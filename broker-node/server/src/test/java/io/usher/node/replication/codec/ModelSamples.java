@@ -11,6 +11,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.ActionId;
 import io.usher.core.model.host.ActionKind;
@@ -132,6 +133,7 @@ final class ModelSamples {
             FeatureLevel.highest(),
             Optional.of(SecuritySamples.SETTINGS),
             Optional.of(GatewaySamples.BRANDING),
+            Optional.of(new SharedAddress("10.0.0.100", 7, 4_000)),
             at(5, 1));
 
     static final Pool POOL = new Pool(

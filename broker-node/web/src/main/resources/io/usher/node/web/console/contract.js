@@ -199,7 +199,7 @@ export const MESSAGES = {
   "ForecastResponse.RefusalCount": {"reason": "text", "logons": "number"},
   "Gateway": {
     "name": "text", "state": "text", "stateTime": "time", "version": "text", "portalAddress": "text",
-    "rdpAddresses": "text[]", "certificates": "GatewayCertificate[]",
+    "rdpAddresses": "text[]", "certificates": "GatewayCertificate[]", "virtualIp": "VirtualIpStatus",
   },
   "GatewayCertificate": {"kind": "text", "startTime": "time", "expireTime": "time", "expiring": "flag"},
   "GetApplicationIconResponse": {"header": "ResponseHeader", "icon": "text"},
@@ -208,6 +208,7 @@ export const MESSAGES = {
   "GetClusterStatusResponse": {
     "header": "ResponseHeader", "siteId": "text", "brokers": "BrokerStatus[]", "hasQuorum": "flag",
     "featureLevel": "number", "attainableFeatureLevel": "number", "warnings": "text[]",
+    "sharedAddress": "SharedAddress",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
@@ -348,6 +349,9 @@ export const MESSAGES = {
     "runningResources": "text[]", "launchFailure": "LaunchFailure",
   },
   "SetNotificationRuleResponse": {"header": "ResponseHeader", "rule": "NotificationRule"},
+  "SharedAddress": {
+    "virtualIp": "text", "loadBalancer": "text", "routerId": "number", "holders": "text[]", "standbys": "text[]",
+  },
   "SignIn": {
     "user": "text", "groups": "text[]", "method": "text", "expireTime": "time", "roles": "text[]", "salt": "text",
     "clientAddress": "text", "gateway": "text", "createTime": "time", "useTime": "time", "host": "text",
@@ -374,4 +378,5 @@ export const MESSAGES = {
     "maintenanceMessage": "text", "visibility": "text", "stateOwner": "text", "filters": "FilterFinding[]",
     "icon": "text", "commandLine": "text", "blockedTransfers": "text[]",
   },
+  "VirtualIpStatus": {"state": "text", "subnets": "text[]", "held": "span"},
 };

@@ -11,6 +11,8 @@ import { id, span } from "./words.js";
  *   rdpAddresses: string[], certificates: Certificate[] }} Gateway
  */
 
+/** @typedef {{ virtualIp: string, loadBalancer: string, holders: string[], standbys: string[] }} SharedAddress */
+
 // Gateways report themselves from this feature level on.
 const LEVEL = 4;
 
@@ -47,11 +49,15 @@ export async function read(choice, { status }) {
   return status.featureLevel < LEVEL ? null : (await ask("GatewayService/ListGateways")).gateways;
 }
 
-/** @param {Gateway[] | null} gateways */
-export function show(gateways) {
+/**
+ * @param {Gateway[] | null} gateways
+ * @param {{ status: { sharedAddress?: SharedAddress } }} site
+ */
+export function show(gateways, { status }) {
   return [
     heading("Gateways", offer("Add a gateway", addMachine("gateway"))),
     remark("Each gateway reports to the brokers every 10 seconds. Gateways of earlier releases are not listed."),
+    sharedAddress(status.sharedAddress),
     element("div", { class: "card" }, gateways
       ? list(gateways)
       : remark("Gateways are listed once the site's upgrade is finished with 'usher site upgrade'."))
@@ -67,6 +73,19 @@ export function removeGateway({ name }) {
     request: () => ({ name }),
     command: () => ["gateway", "remove", id(name), "--yes"]
   };
+}
+
+/** @param {SharedAddress | undefined} address */
+function sharedAddress(address) {
+  if (!address?.virtualIp) {
+    return address?.loadBalancer
+      ? element("p", null, "Users connect through the load balancer ", bdi(address.loadBalancer), ".")
+      : remark("The gateways share no address. Set one with 'usher site set-address'.");
+  }
+  const { virtualIp, holders, standbys } = address;
+  const names = (/** @type {string[]} */ gateways) => gateways.map((name) => id(name)).join(", ") || "none";
+  return element("p", null, state(holders.length === 1 ? "good" : "bad",
+    `Virtual IP ${virtualIp}: held by ${names(holders)}; standby: ${names(standbys)}`));
 }
 
 /** @param {Gateway[]} gateways */

@@ -1,0 +1,116 @@
+package io.usher.node.gateway.process;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.net.InetAddresses;
+import com.google.protobuf.util.Durations;
+import io.usher.core.model.gateway.GatewayProfile;
+import io.usher.node.wire.Subnet;
+import io.usher.proto.v1.SharedAddress;
+import io.usher.proto.v1.VirtualIpStatus;
+import io.usher.proto.v1.VirtualIpStatus.State;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This gateway's part in the site's virtual IP. A gateway may not change the network, so it leaves a request in its
+ * runtime directory for {@code usher-virtual-ip.service}, which runs keepalived. Thread-safe.
+ */
+final class VirtualIp {
+    private static final Logger LOG = LoggerFactory.getLogger(VirtualIp.class);
+
+    private final Optional<Path> directory;
+    private final boolean listensEverywhere;
+    private Optional<InetAddress> address = Optional.empty();
+    private final Stopwatch held = Stopwatch.createUnstarted();
+
+    /** @param directory the runtime directory; empty if systemd does not run the gateway */
+    VirtualIp(Optional<Path> directory, boolean listensEverywhere) {
+        this.directory = directory;
+        this.listensEverywhere = listensEverywhere;
+    }
+
+    /** Takes part in the address that the brokers have just named, or in none. The request's age ranks the gateway. */
+    synchronized void follow(SharedAddress wanted) throws IOException {
+        Optional<Subnet> subnet = wanted.hasVirtualIp()
+                ? subnets().stream()
+                        .filter(own -> own.range().contains(wanted.getVirtualIp()))
+                        .findFirst()
+                : Optional.empty();
+        address = subnet.map(own -> InetAddresses.forString(wanted.getVirtualIp()));
+        if (directory.isEmpty()) {
+            return;
+        }
+        Path request = directory.get().resolve("virtual-ip");
+        if (subnet.isPresent()) {
+            write(
+                    request,
+                    wanted.getVirtualIp() + " " + wanted.getRouterId() + " "
+                            + subnet.get().device() + "\n");
+        } else {
+            Files.deleteIfExists(request);
+        }
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Path next = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
+        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private List<Subnet> subnets() throws SocketException {
+        return listensEverywhere ? Subnet.all() : List.of();
+    }
+
+    synchronized State state() {
+        boolean holds = address.filter(VirtualIp::isLocal).isPresent();
+        if (holds && !held.isRunning()) {
+            LOG.info("took over the virtual IP");
+            held.start();
+        } else if (!holds && held.isRunning()) {
+            LOG.info("gave up the virtual IP");
+            held.reset();
+        }
+        if (address.isEmpty()) {
+            return State.STATE_NONE;
+        }
+        if (holds) {
+            return State.STATE_HOLDER;
+        }
+        return directory
+                        .filter(own -> own.resolveSibling("usher-virtual-ip/vrrp.pid").toFile().length() > 0)
+                        .isPresent()
+                ? State.STATE_STANDBY
+                : State.STATE_FAILED;
+    }
+
+    private static boolean isLocal(InetAddress address) {
+        try {
+            return NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
+            LOG.warn("cannot look for the virtual IP on this machine: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    synchronized VirtualIpStatus status() {
+        VirtualIpStatus.Builder status = VirtualIpStatus.newBuilder().setState(state());
+        try {
+            subnets().stream()
+                    .limit(GatewayProfile.MAX_ADDRESSES)
+                    .forEach(own -> status.addSubnets(own.range().value()));
+        } catch (SocketException e) {
+            LOG.warn("cannot list the subnets of this machine: {}", e.getMessage());
+        }
+        return status.setHeld(Durations.fromMillis(held.elapsed().toMillis())).build();
+    }
+}

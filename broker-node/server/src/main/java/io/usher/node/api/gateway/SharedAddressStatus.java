@@ -1,0 +1,132 @@
+package io.usher.node.api.gateway;
+
+import io.usher.core.model.AddressRange;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.SharedAddress;
+import io.usher.core.model.gateway.VirtualIpState;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.mapping.Names;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who holds the shared address, according to the gateways' latest reports.
+ *
+ * @param portals the gateways that are up and have a portal
+ */
+public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway> portals) {
+    /** A gateway notices and reports a move with some delay, so a shorter overlap is not a conflict. */
+    private static final Duration TOLERATED_OVERLAP = Duration.ofSeconds(3);
+
+    public SharedAddressStatus {
+        portals = List.copyOf(portals);
+    }
+
+    public static SharedAddressStatus of(BrokerView view) {
+        return new SharedAddressStatus(
+                view.sharedAddress(),
+                view.security().gateways().stream()
+                        .filter(gateway ->
+                                gateway.isUp() && gateway.profile().virtualIp().isPresent())
+                        .toList());
+    }
+
+    /** Returns the subnets in which a gateway could hold a virtual IP. */
+    List<AddressRange> subnets() {
+        return portals.stream()
+                .flatMap(gateway -> gateway.profile().virtualIp().orElseThrow().subnets().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A holder that fails counts as up for a while. It is left out unless it has reported since another took over. */
+    private List<Gateway> holders() {
+        List<Gateway> claiming = inState(VirtualIpState.HOLDER);
+        return claiming.stream()
+                .filter(one -> claiming.stream().noneMatch(other -> hasReplaced(other, one)))
+                .toList();
+    }
+
+    private static boolean hasReplaced(Gateway later, Gateway earlier) {
+        return holderSince(later).isAfter(holderSince(earlier))
+                && holderSince(later).plus(TOLERATED_OVERLAP).isAfter(earlier.reported());
+    }
+
+    private static LogTime holderSince(Gateway gateway) {
+        Duration held = gateway.profile().virtualIp().orElseThrow().held();
+        return new LogTime(Math.max(0, gateway.reported().epochMillis() - held.toMillis()));
+    }
+
+    private List<Gateway> inState(VirtualIpState state) {
+        return portals.stream()
+                .filter(gateway -> gateway.profile().virtualIpState() == state)
+                .toList();
+    }
+
+    public Optional<io.usher.proto.v1.SharedAddress> toProto() {
+        return address.map(present -> {
+            var shown = io.usher.proto.v1.SharedAddress.newBuilder();
+            if (!present.isVirtualIp()) {
+                return shown.setLoadBalancer(present.host()).build();
+            }
+            holders().forEach(gateway -> shown.addHolders(Names.of(gateway.id())));
+            inState(VirtualIpState.STANDBY).forEach(gateway -> shown.addStandbys(Names.of(gateway.id())));
+            return shown.setVirtualIp(present.host())
+                    .setRouterId(present.routerId())
+                    .build();
+        });
+    }
+
+    /** Returns one sentence for each problem. */
+    List<String> warnings() {
+        if (address.isEmpty() && portals.size() > 1) {
+            return List.of("the " + portals.size() + " portals share no address, so users are cut off when theirs"
+                    + " fails; set one with 'usher site set-address'");
+        }
+        return address.filter(SharedAddress::isVirtualIp)
+                .map(present -> warnings("the virtual IP " + present.host()))
+                .orElse(List.of());
+    }
+
+    private List<String> warnings(String virtualIp) {
+        List<String> warnings = new ArrayList<>();
+        for (Gateway gateway : inState(VirtualIpState.FAILED)) {
+            warnings.add("gateway " + gateway.id() + " cannot take " + virtualIp + ": keepalived is not running;"
+                    + " install it there, or see 'journalctl -u usher-virtual-ip'");
+        }
+        List<Gateway> holders = holders();
+        List<Gateway> standbys = inState(VirtualIpState.STANDBY);
+        List<Gateway> outside = inState(VirtualIpState.NONE);
+        if (holders.isEmpty()) {
+            warnings.add("no gateway holds " + virtualIp
+                    + "; start one in its subnet, or change it with 'usher site set-address'");
+        } else if (holders.size() > 1) {
+            warnings.add(virtualIp + " is held by several gateways (" + ids(holders) + "); allow VRRP (IP protocol 112"
+                    + " to 224.0.0.18) between them, or use a load balancer");
+        } else if (standbys.isEmpty() && !outside.isEmpty()) {
+            warnings.add("no gateway can take over " + virtualIp + ": the other portals (" + ids(outside)
+                    + ") are in another subnet, or listen on one address only; use a load balancer");
+        }
+        if (Stream.concat(holders.stream(), standbys.stream())
+                        .map(SharedAddressStatus::port)
+                        .distinct()
+                        .count()
+                > 1) {
+            warnings.add("the portals at " + virtualIp + " have different ports; give them the same portal.listen");
+        }
+        return warnings;
+    }
+
+    private static String port(Gateway gateway) {
+        return gateway.profile().portalAddress().replaceFirst(".*:", "");
+    }
+
+    private static String ids(List<Gateway> gateways) {
+        return gateways.stream().map(gateway -> gateway.id().toString()).collect(Collectors.joining(", "));
+    }
+}
