@@ -15,6 +15,8 @@ DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser
 DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
 # The machines that power drivers switch on and off, and the way to them.
 DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd libvirt-daemon-driver-qemu virsh qemu-system-x86_64 qemu-img sshd)
+# A load balancer, and a browser that trusts the site.
+DESKTOP_TEST_TOOLS+=(haproxy certutil)
 # For scripts/lab-root.
 DESKTOP_TEST_TOOLS+=(debootstrap eatmydata)
 

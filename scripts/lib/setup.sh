@@ -50,6 +50,7 @@ package_of() {
     rpmbuild) echo rpm ;;
     fusermount3) echo fuse3 ;;
     firefox) newest_choice firefox-esr firefox ;;
+    certutil) echo libnss3-tools ;;
     zbarimg) echo zbar-tools ;;
     man) echo man-db ;;
     chattr) echo e2fsprogs ;;

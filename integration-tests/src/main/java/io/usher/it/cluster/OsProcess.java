@@ -2,6 +2,7 @@ package io.usher.it.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,12 @@ public final class OsProcess {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name + " with " + command.get(0), e);
         }
+    }
+
+    /** Writes a line to its standard input. */
+    public void writeLine(String line) throws IOException {
+        process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
     }
 
     /** Process id. */

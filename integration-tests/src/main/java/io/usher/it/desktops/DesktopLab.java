@@ -107,6 +107,11 @@ public final class DesktopLab implements AutoCloseable {
         server.setAddress(address);
     }
 
+    /** Changes the switch port of a server, with arguments of {@code ip link set}. */
+    void setPort(LabServer server, String settings) {
+        typeOnClient("ip link set server" + (servers.indexOf(server) + 1) + " " + settings);
+    }
+
     private void plugIn(LabMachine machine, String link, String address) {
         String peer = Long.toString(machine.firstProcess());
         client.runInItsNetwork("ip", "link", "add", link, "type", "veth", "peer", "name", "eth0", "netns", peer);

@@ -14,8 +14,10 @@ import java.util.List;
  */
 public final class LabServer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final String REMOVE_GROUPS = """
+    private static final String FIND_GROUPS = """
             groups="$(findmnt --noheadings --first-only --output TARGET --types cgroup2)/$0"
+            """;
+    private static final String REMOVE_GROUPS = FIND_GROUPS + """
             [ ! -d "$groups" ] || find "$groups" -depth -type d -exec rmdir {} \\;
             """;
 
@@ -118,6 +120,12 @@ public final class LabServer implements AutoCloseable {
     String fetchFromPortal(String arguments) {
         return type("curl --fail --silent --show-error --location --retry 6 --retry-all-errors"
                 + " --cacert /var/lib/usher-gateway/portal-ca.crt " + arguments);
+    }
+
+    /** Stops or resumes all its processes at once. */
+    void setFrozen(boolean isFrozen) {
+        LabCommand.run(List.of(
+                "bash", "-c", FIND_GROUPS + "echo $1 >\"$groups/cgroup.freeze\"", cgroup, isFrozen ? "1" : "0"));
     }
 
     /** Powers it off and discards its disk. */

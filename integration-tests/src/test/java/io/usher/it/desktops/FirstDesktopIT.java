@@ -6,6 +6,7 @@ import org.junit.platform.suite.api.Suite;
 /** The stories that share an {@link InstalledSite}. */
 @Suite(failIfNoTests = false)
 @SelectClasses({
+    AvailabilityStories.class,
     FirstLogonStories.class,
     MachineChangeStories.class,
     PackageStories.class,
@@ -14,5 +15,6 @@ import org.junit.platform.suite.api.Suite;
     SiteSecurityStories.class,
     SoundStories.class,
     TabStories.class,
+    VirtualIpStories.class,
 })
 class FirstDesktopIT {}

@@ -27,7 +27,8 @@ class FirstLogonStories {
         for (int number : List.of(0, 1)) {
             LabServer broker = site.brokers().get(number);
             assertThat(broker.fetchFromPortal(site.portal(number))).containsIgnoringCase("<!doctype html>");
-            broker.fetchFromPortal("--resolve desktops.example.net:443:127.0.0.1 https://desktops.example.net/healthz");
+            broker.fetchFromPortal("--cacert " + FailoverMachines.SHARED_CA
+                    + " --resolve desktops.example.net:443:127.0.0.1 https://desktops.example.net/healthz");
         }
     }
 

@@ -56,7 +56,8 @@ final class InstalledMachines {
     /** Runs a line on the machine that a prompt of the manual names, and adds it to {@code commands.txt}. */
     String type(String machine, String line) throws IOException {
         // apt may ask to continue. The class archive is created at nice 19, and would starve beside other tests.
-        String typed = (line.startsWith("apt") ? "echo y | nice -n -19 " : "") + line;
+        String typed = (line.startsWith("apt") ? "echo y | nice -n -19 " : "")
+                + line.replace("10.0.0.100", InstalledSite.VIRTUAL_IP);
         String output = machine.equals(ManualCommand.WORKSTATION)
                 ? onWorkstation(typed)
                 : requireNonNull(servers.get(machine)).type("export USHER_TIMEOUT=60s && " + typed);

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstalledSite implements Fixture {
     static final Duration LIMIT = Duration.ofMinutes(2);
+    /** Stands for the one in the manual. */
+    static final String VIRTUAL_IP = "10.99.0.100";
+
+    static final String SHARED_PORTAL = "https://" + VIRTUAL_IP + "/";
 
     /** Prints the settings of xrdp's session manager, and names the helper's file if there is one. */
     static final String SESMAN = "cat /etc/xrdp/sesman.ini && find /etc/xrdp -name 'usher-session*'";
@@ -43,7 +48,6 @@ final class InstalledSite implements Fixture {
     private final DesktopLab lab;
     private final InstalledMachines machines;
     private final List<LabServer> brokers = new ArrayList<>();
-    private final List<String> portals = new ArrayList<>();
     private final LabServer host;
     private final String originalSesman;
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
@@ -79,7 +83,7 @@ final class InstalledSite implements Fixture {
             if (command.machine().equals(host.name())) {
                 assertThat(created).contains(find(command.line(), "apt install [^&]*(?= &&)") + "\n");
             } else if (!command.machine().equals(ManualCommand.WORKSTATION)) {
-                portals.add(find(output, "https://[\\d.]+/"));
+                assertThat(output).contains(SHARED_PORTAL);
             }
         }
         return created;
@@ -117,9 +121,9 @@ final class InstalledSite implements Fixture {
                 .orElseThrow();
     }
 
-    /** Returns the portal address that a broker's setup printed, counting from 0. */
+    /** Returns the own address of a broker's portal, counting from 0. */
     String portal(int broker) {
-        return portals.get(broker);
+        return "https://" + brokers.get(broker).address() + "/";
     }
 
     /** Returns what {@link #SESMAN} printed before Usher was installed. */
@@ -199,7 +203,10 @@ final class InstalledSite implements Fixture {
     }
 
     RunningScript startBrowser(String script, String... arguments) throws IOException {
-        Path log = Files.createTempFile(workspace.folder(), script, ".log");
+        return start(script, log -> BrowserScript.command(browserPrefix(log), script, arguments));
+    }
+
+    private List<String> browserPrefix(Path log) {
         List<String> prefix = new ArrayList<>(lab.intoClientNetwork());
         prefix.addAll(List.of(
                 "env",
@@ -207,7 +214,13 @@ final class InstalledSite implements Fixture {
                 "LAB_USHER=" + Installation.ofThisBuild().home().resolve("bin/usher"),
                 "LAB_HOST_SHELL=" + String.join(" ", host.machine().shell()),
                 "LAB_SCREENSHOT=" + log + ".png"));
-        OsProcess process = OsProcess.start(script, BrowserScript.command(prefix, script, arguments), log);
+        return prefix;
+    }
+
+    /** Starts a program that ends with the site at the latest. Its command may depend on the path of its log. */
+    RunningScript start(String name, Function<Path, List<String>> command) throws IOException {
+        Path log = Files.createTempFile(workspace.folder(), name, ".log");
+        OsProcess process = OsProcess.start(name, command.apply(log), log);
         return workspace.keep(new RunningScript(process, log));
     }
 

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A browser script that runs while its story acts on the machines. */
+/** A browser script or another program that runs while its story acts on the machines. */
 record RunningScript(OsProcess process, Path log) implements AutoCloseable {
 
     void awaitOutput(String text) throws IOException {

@@ -1,0 +1,183 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.InstalledSite.LIMIT;
+import static io.usher.it.desktops.InstalledSite.SHARED_PORTAL;
+import static io.usher.it.desktops.InstalledSite.VIRTUAL_IP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.usher.it.fixture.Stories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Users go on typing while broker machines fail. */
+@Stories
+@Tag("desktops")
+class AvailabilityStories {
+    private static final String GATEWAY_FILE = "/etc/usher/gateway.yaml";
+
+    private final InstalledSite site;
+    private final FailoverMachines machines;
+    private final List<Path> documents = new ArrayList<>();
+    private final StringBuilder typed = new StringBuilder();
+
+    AvailabilityStories(InstalledSite site) {
+        this.site = site;
+        this.machines = new FailoverMachines(site);
+    }
+
+    @Test
+    void aUserKeepsTypingWhileTwoHoldersAreUnpluggedInTurn() throws IOException {
+        TrustingBrowser browser = new TrustingBrowser(site, VIRTUAL_IP);
+        openEditor(browser, SHARED_PORTAL);
+        typeAndSave(browser, "monday");
+
+        for (String word : List.of("tuesday", "wednesday")) {
+            LabServer holder = machines.promoteHolder();
+            browser.run("holdShift");
+            machines.unplug(holder);
+            browser.run("awaitReconnect");
+            typeAndSave(browser, word);
+
+            LabServer next = machines.holder();
+            machines.plugIn(holder);
+            machines.awaitHealthy();
+            machines.awaitStatus(status -> status.contains("held by gateway-" + next.name() + ";"));
+            browser.run("assertSameConnection");
+        }
+        browser.run(
+                "findInConsole",
+                SHARED_PORTAL,
+                "held by gateway-" + machines.holder().name());
+    }
+
+    @Test
+    void aUserKeepsTypingThroughAnUpgradeAndACrashedGateway() throws IOException {
+        TrustingBrowser browser = new TrustingBrowser(site, VIRTUAL_IP);
+        openEditor(browser, SHARED_PORTAL);
+
+        LabServer upgraded = machines.promoteHolder();
+        upgraded.type(FailoverMachines.UPGRADE);
+        browser.run("awaitReconnect");
+        typeAndSave(browser, "upgrade");
+        LabServer crashing = machines.holder();
+        assertThat(crashing).isNotEqualTo(upgraded);
+
+        crashing.type("systemctl kill --signal KILL usher-gateway");
+        browser.run("awaitReconnect");
+        assertThat(machines.holder()).isNotEqualTo(crashing);
+
+        site.host().type("systemctl restart usher-agent");
+        browser.run("awaitReconnect");
+        typeAndSave(browser, "agent");
+        machines.awaitHealthy();
+    }
+
+    @Test
+    void anAgentlessHostAndHaproxyOutliveALostMajorityAndALostMachine() throws IOException {
+        LabServer plain = site.machines().bootDebian("plain", true);
+        site.afterStory(plain);
+        LabServer holder = machines.holder();
+        List<LabServer> others = machines.except(holder);
+        configureGateways(plain.address());
+        // The only running gateway gets the address, the agentless host and HAProxy's connections.
+        others.forEach(machine -> machine.type("systemctl stop usher-gateway"));
+        holder.type("systemctl restart usher-gateway");
+        RunningScript haproxy = startHaproxy(plain);
+        LabUser user = addAgentlessHost(plain);
+        TrustingBrowser browser = new TrustingBrowser(site, plain.address());
+        machines.holder();
+        browser.open(SHARED_PORTAL, user, "plain");
+        openEditor(browser, "https://desktops.example.net/");
+        others.forEach(machine -> machine.type("systemctl start --no-block usher-gateway"));
+        await().atMost(LIMIT).until(() -> Files.exists(plain.file("/home/" + user.name() + "/ready")));
+        machines.awaitHealthy();
+
+        others.forEach(machine -> machine.type("systemctl stop usher-broker"));
+        site.brokers().forEach(machine -> machines.awaitRank(machine, 0));
+        haproxy.awaitOutput("healthy/" + holder.name() + " is stopping");
+        typeAndSave(browser, "minority");
+        others.forEach(machine -> machine.type("systemctl start --no-block usher-broker"));
+        assertThat(machines.promoteHolder()).isEqualTo(holder);
+        browser.run("assertSameConnection");
+
+        machines.unplug(holder);
+        browser.run("awaitReconnect");
+        typeAndSave(browser, "unplugged");
+        machines.plugIn(holder);
+    }
+
+    private void openEditor(TrustingBrowser browser, String portal) throws IOException {
+        LabUser user = site.newUser();
+        browser.open(portal, user, "terminal");
+        site.inSession(user, awaitFocus("xterm") + "; " + startEditor());
+        documents.add(site.host().file("/home/" + user.name() + "/notes.txt"));
+    }
+
+    private static String startEditor() {
+        return "touch notes.txt; setsid -f mousepad notes.txt >/dev/null 2>&1; " + awaitFocus("mousepad");
+    }
+
+    private static String awaitFocus(String program) {
+        return "timeout 90 sh -c 'until xprop -id $(xdotool getactivewindow) WM_CLASS | grep " + program
+                + "; do sleep 0.2; done'";
+    }
+
+    private void typeAndSave(TrustingBrowser browser, String word) throws IOException {
+        browser.run("typeAndSave", word);
+        typed.append(word);
+        for (Path document : documents) {
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(document).hasContent(typed.toString()));
+        }
+    }
+
+    private void configureGateways(String balancer) {
+        site.afterStory(machines::awaitHealthy);
+        for (LabServer machine : site.brokers()) {
+            machine.type("""
+                    cp %1$s gateway.yaml
+                    echo 'clients: {balancers: [%2$s]}' >>%1$s
+                    echo 'agentless-hosts: {listen: "0.0.0.0:3391", advertise: "%3$s:3391"}' >>%1$s
+                    """.formatted(GATEWAY_FILE, balancer, machine.address()));
+            site.afterStory(
+                    () -> machine.type("cp gateway.yaml " + GATEWAY_FILE + " && systemctl restart usher-gateway"));
+        }
+    }
+
+    /** Runs the packaged example in a machine's network, with only the servers changed. */
+    private RunningScript startHaproxy(LabServer machine) throws IOException {
+        String example = site.host().type("cat /usr/share/doc/usher/examples/haproxy.cfg");
+        for (int number = 0; number < 3; number++) {
+            example = example.replace(
+                    "10.0.0." + (number + 1), site.brokers().get(number).address());
+        }
+        Path file = Files.writeString(site.lab().clientHome().resolve("haproxy.cfg"), example);
+        List<String> command = new ArrayList<>(machine.machine().intoItsNetwork());
+        command.addAll(List.of("haproxy", "-db", "-f", file.toString()));
+        RunningScript haproxy = site.start("haproxy", log -> command);
+        site.afterStory(haproxy);
+        return haproxy;
+    }
+
+    /** Returns a user whose desktop there is an editor. */
+    private LabUser addAgentlessHost(LabServer host) throws IOException {
+        LabUser user = site.newUser();
+        String home = "/home/" + user.name();
+        host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl restart xrdp");
+        Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
+        documents.add(host.file(home + "/notes.txt"));
+        site.usher("pool create plain && usher host add " + host.address() + " --id plain --pool plain --agentless"
+                + " && usher resource create plain --pool plain");
+        site.afterStory(() -> site.usher("resource delete plain --yes"));
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> site.usher("host list --pool plain").contains(" UP "));
+        return user;
+    }
+}

@@ -1,0 +1,89 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.InstalledSite.LIMIT;
+import static io.usher.it.desktops.InstalledSite.SHARED_PORTAL;
+import static io.usher.it.desktops.InstalledSite.VIRTUAL_IP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.Stories;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What an administrator does with the virtual IP, and what can go wrong with it. */
+@Stories
+@Tag("desktops")
+class VirtualIpStories {
+    private final InstalledSite site;
+    private final FailoverMachines machines;
+
+    VirtualIpStories(InstalledSite site) {
+        this.site = site;
+        this.machines = new FailoverMachines(site);
+    }
+
+    @Test
+    void anExistingSiteRemovesAndAddsTheAddress() {
+        site.usher("site remove-address --yes");
+        Waiting.until("nobody has the address", LIMIT, () -> machines.holders().isEmpty());
+
+        // A machine that answers nothing but ARP.
+        site.host()
+                .type("ip address add 10.99.0.101/32 dev eth0 && ip rule add from 10.99.0.101 ipproto tcp blackhole");
+        assertThatThrownBy(() -> site.usher("site set-address --virtual-ip 10.99.0.101"))
+                .hasMessageContaining("VIRTUAL_IP_IN_USE");
+        site.host().type("ip address delete 10.99.0.101/32 dev eth0 && ip rule delete from 10.99.0.101");
+
+        site.usher("site set-address --virtual-ip " + VIRTUAL_IP);
+        machines.awaitHealthy();
+        machines.holder().fetchFromPortal("--cacert " + FailoverMachines.SHARED_CA + " " + SHARED_PORTAL);
+    }
+
+    @Test
+    void severalHoldersAreReportedWhileTheNetworkDropsVrrp() {
+        site.brokers().forEach(machine -> site.lab().setPort(machine, "type bridge_slave mcast_flood off"));
+        machines.awaitStatus(status -> status.contains("is held by several gateways"));
+
+        site.brokers().forEach(machine -> site.lab().setPort(machine, "type bridge_slave mcast_flood on"));
+        String holder = machines.holder().name();
+        machines.awaitStatus(status -> status.contains("held by gateway-" + holder + ";"));
+    }
+
+    @Test
+    @Tag("release")
+    void theAddressLeavesAHungGatewayAndAKilledKeepalived() {
+        machines.awaitHealthy();
+        LabServer hung = machines.holder();
+        hung.type("systemctl kill --signal STOP usher-gateway");
+        Waiting.until("the address has moved", LIMIT, () -> !machines.holders().contains(hung));
+        hung.type("systemctl kill --signal CONT usher-gateway");
+
+        LabServer next = machines.holder();
+        next.type("systemctl kill --signal KILL usher-virtual-ip");
+        Waiting.until(
+                "the address has moved again", LIMIT, () -> !machines.holders().contains(next));
+        machines.awaitHealthy();
+    }
+
+    @Test
+    @Tag("release")
+    void anotherKeepalivedKeepsItsAddress() {
+        LabServer holder = machines.holder();
+        holder.type("""
+                printf '%s\\n' 'vrrp_instance other {' 'interface eth0' 'virtual_router_id 1' \\
+                  'virtual_ipaddress {' 10.99.0.102 '}' '}' >/etc/keepalived/keepalived.conf
+                systemctl start keepalived
+                """);
+        Waiting.until(
+                "it has its address", LIMIT, () -> holder.type("ip address").contains("10.99.0.102/"));
+
+        assertThat(holder.type("systemctl stop usher-gateway && ip address"))
+                .contains("10.99.0.102/")
+                .doesNotContain(VIRTUAL_IP);
+        holder.type("systemctl start usher-gateway");
+        machines.awaitHealthy();
+
+        assertThat(holder.type("ip address && systemctl stop keepalived")).contains("10.99.0.102/");
+    }
+}
