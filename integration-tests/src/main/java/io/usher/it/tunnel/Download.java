@@ -7,7 +7,6 @@ import io.usher.node.rdp.FirstPacket;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -41,10 +40,8 @@ final class Download implements AutoCloseable {
 
     private Download(SocketFactory sockets, int port, Framing framing) throws IOException {
         this.framing = framing;
-        this.socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
-        this.sending = framing == Framing.TWO_CONNECTIONS
-                ? sockets.createSocket(InetAddress.getLoopbackAddress(), port)
-                : socket;
+        this.socket = sockets.createSocket("127.0.0.1", port);
+        this.sending = framing == Framing.TWO_CONNECTIONS ? sockets.createSocket("127.0.0.1", port) : socket;
         socket.setSoTimeout(TIMEOUT_MILLIS);
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
     }

@@ -3,6 +3,7 @@ package io.usher.it.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Futures;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.it.client.Endpoint;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -61,6 +63,7 @@ class ReconnectBenchmark {
 
     private static final int USERS = 1000;
     private static final int HOSTS = 20;
+    private static final int PARALLEL_SIGN_INS = 12;
     private static final String PASSWORD = "a password";
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -68,6 +71,7 @@ class ReconnectBenchmark {
     private final Workspace workspace;
     private final TestCertificate certificate;
     private final Queue<Download> tunnels = new ConcurrentLinkedQueue<>();
+    private final Queue<PortalClient> idleBrowsers = new ConcurrentLinkedQueue<>();
     private final Queue<String> refusals = new ConcurrentLinkedQueue<>();
 
     private record Gateway(int port, OsProcess process) {}
@@ -138,17 +142,26 @@ class ReconnectBenchmark {
     /** Returns the tokens of their files. */
     private List<String> connectUsers(Gateway gateway, TestDirectory directory) throws Exception {
         SSLContext tls = clientTls();
-        PortalClient portal = new PortalClient(gateway.port(), tls);
-        List<String> tokens = new ArrayList<>();
+        ExecutorService browsers = Executors.newFixedThreadPool(PARALLEL_SIGN_INS);
+        workspace.<AutoCloseable>keep(browsers::shutdownNow);
+        List<Future<String>> tokens = new ArrayList<>();
         for (int number = 0; number < USERS; number++) {
-            directory.user("user" + number, PASSWORD);
-            portal.forgetCookies();
-            portal.signIn("user" + number, PASSWORD);
-            String token = PortalClient.token(portal.rdpFile(Farm.DESKTOP));
-            connect(tls, gateway, token);
-            tokens.add(token);
+            String user = "user" + number;
+            directory.user(user, PASSWORD);
+            tokens.add(browsers.submit(() -> signInAndConnect(tls, gateway, user)));
         }
-        return tokens;
+        return tokens.stream().map(Futures::getUnchecked).toList();
+    }
+
+    private String signInAndConnect(SSLContext tls, Gateway gateway, String user) throws Exception {
+        PortalClient portal =
+                Objects.requireNonNullElseGet(idleBrowsers.poll(), () -> new PortalClient(gateway.port(), tls));
+        portal.signIn(user, PASSWORD);
+        String token = PortalClient.token(portal.rdpFile(Farm.DESKTOP));
+        portal.forgetCookies();
+        idleBrowsers.add(portal);
+        connect(tls, gateway, token);
+        return token;
     }
 
     private SSLContext clientTls() throws IOException, GeneralSecurityException {
@@ -177,11 +190,7 @@ class ReconnectBenchmark {
         long start = System.nanoTime();
         doomed.process().kill();
         killed.complete(start);
-        List<Duration> times = new ArrayList<>();
-        for (Future<Duration> back : returns) {
-            times.add(back.get());
-        }
-        return times.stream().sorted().toList();
+        return returns.stream().map(Futures::getUnchecked).sorted().toList();
     }
 
     private Duration reconnect(SSLContext tls, Gateway gateway, String token, long start) throws InterruptedException {
