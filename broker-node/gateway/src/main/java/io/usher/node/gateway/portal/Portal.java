@@ -46,6 +46,9 @@ public final class Portal implements AutoCloseable {
     /** Longer than any request waits for the brokers. Desktops have a heartbeat. */
     private static final int IDLE_SECONDS = 60;
 
+    /** When all users of a failed gateway arrive, a handshake that is given up only comes again. */
+    private static final int HANDSHAKE_SECONDS = 30;
+
     private static final int MAX_THREADS = 8;
 
     private final Vertx vertx;
@@ -114,6 +117,7 @@ public final class Portal implements AutoCloseable {
                 .setUseProxyProtocol(true)
                 .setHttp2ClearTextEnabled(false)
                 .setIdleTimeout(IDLE_SECONDS)
+                .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
                 .setMaxHeaderSize(HEADER_BYTES)
                 .setMaxWebSocketFrameSize(MESSAGE_BYTES)
                 .setMaxWebSocketMessageSize(MESSAGE_BYTES)

@@ -22,5 +22,5 @@ public record TunnelLimits(
 
     /** Keep-alives come well within the idle timeout of common proxies, which is a minute. */
     public static final TunnelLimits DEFAULT =
-            new TunnelLimits(2048, 32, 1024, Duration.ofSeconds(10), Duration.ofSeconds(45), Duration.ofSeconds(20));
+            new TunnelLimits(2048, 32, 1024, Duration.ofSeconds(30), Duration.ofSeconds(45), Duration.ofSeconds(20));
 }
