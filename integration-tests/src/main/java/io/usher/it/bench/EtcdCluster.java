@@ -75,7 +75,7 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
         }
     }
 
-    /** @param isRelayed whether the members talk through proxies, which {@link #setLinksOf} needs */
+    /** Starts the members. Relayed ones talk through proxies, which {@link #setLinksOf} needs. */
     public static EtcdCluster start(Path folder, boolean isRelayed) {
         createFolder(folder);
         EtcdCluster cluster = new EtcdCluster(folder);

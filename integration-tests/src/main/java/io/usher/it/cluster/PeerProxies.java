@@ -1,5 +1,6 @@
 package io.usher.it.cluster;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +21,9 @@ public final class PeerProxies implements AutoCloseable {
     /** Starts the proxy for a member's port, and returns the port that the others have to use. */
     public int add(String member, int port) {
         FaultProxy proxy = new FaultProxy(
-                new InetSocketAddress("127.0.0.1", 0), new InetSocketAddress("127.0.0.1", port), owners::callerOf);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                owners::callerOf);
         proxies.put(member, proxy);
         return proxy.port();
     }
