@@ -1,5 +1,6 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.agent.launch.HelperSetup;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.command.system.SystemdUnit;
+import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.command.setup.MachineFolders.Service;
 
 /** A service of Usher on this machine. */

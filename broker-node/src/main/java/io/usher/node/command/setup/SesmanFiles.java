@@ -1,5 +1,7 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.command.system.SystemdUnit;
+import io.usher.node.command.system.SystemPrograms;
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
 import io.usher.node.cli.CommandFailedException;

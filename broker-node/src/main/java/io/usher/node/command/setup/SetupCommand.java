@@ -1,5 +1,6 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;

@@ -1,5 +1,6 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.command.system.SystemPrograms;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.core.model.security.NameForm;

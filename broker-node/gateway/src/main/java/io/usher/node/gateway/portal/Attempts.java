@@ -1,5 +1,8 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Ticker;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.collect.ImmutableList;
 import io.usher.client.SiteClient;
 import io.usher.proto.v1.ListSessionsRequest;

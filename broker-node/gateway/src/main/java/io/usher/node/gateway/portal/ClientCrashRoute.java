@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.util.concurrent.RateLimiter;

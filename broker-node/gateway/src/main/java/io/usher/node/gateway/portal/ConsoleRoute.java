@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.protobuf.Message;
 import com.google.rpc.Status;
 import io.grpc.ClientInterceptor;

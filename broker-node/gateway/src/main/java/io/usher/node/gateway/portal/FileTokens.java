@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Throwables;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Suppliers;
 import io.grpc.Status;
 import io.usher.client.SiteClient;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.vertx.core.Future;

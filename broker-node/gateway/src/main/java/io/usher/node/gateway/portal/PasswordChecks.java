@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.directory.Directory;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;

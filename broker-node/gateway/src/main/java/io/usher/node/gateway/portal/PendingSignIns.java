@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.util.ArrayList;

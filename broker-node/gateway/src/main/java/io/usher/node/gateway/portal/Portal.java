@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.BrowserRules;
+import io.usher.node.gateway.portal.http.Replies;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.SessionReachability;

@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.RequestSource;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.files.RdpFile;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.proto.v1.AssignSessionRequest;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.BrowserRules;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.vertx.ext.web.Router;
 

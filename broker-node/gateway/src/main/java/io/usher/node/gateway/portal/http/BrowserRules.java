@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 import com.google.common.util.concurrent.RateLimiter;
 import io.usher.node.gateway.config.PortalConfig;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every state-changing request is a JSON POST or a WebSocket. Browsers send an Origin header with both, which must
  * be the portal's own. Cross-origin JSON also needs a CORS preflight, which this server never grants.
  */
-final class BrowserRules implements Handler<RoutingContext> {
+public final class BrowserRules implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(BrowserRules.class);
 
     private static final String CONFINED = "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -53,7 +53,7 @@ final class BrowserRules implements Handler<RoutingContext> {
      * @param hasTrustedCertificate tests a host name. Only then does it get HSTS: with the gateway's own CA, a browser
      *     that has seen the header would let nobody past the warning after that CA is replaced
      */
-    BrowserRules(Predicate<String> hasTrustedCertificate, PortalConfig.Proxies proxies) {
+    public BrowserRules(Predicate<String> hasTrustedCertificate, PortalConfig.Proxies proxies) {
         this.proxies = proxies;
         this.hasTrustedCertificate = hasTrustedCertificate;
     }
@@ -107,7 +107,7 @@ final class BrowserRules implements Handler<RoutingContext> {
     }
 
     /** Returns the client's address of a request to which the other rules do not apply. */
-    InetAddress requireClientAddress(RoutingContext context) {
+    public InetAddress requireClientAddress(RoutingContext context) {
         RequestSource source = RequestSource.resolve(context, proxies);
         requireClientAddress(context.request(), source);
         return source.client();

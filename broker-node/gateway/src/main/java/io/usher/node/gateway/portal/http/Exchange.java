@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 import io.vertx.core.Future;
 import io.vertx.core.http.Cookie;
@@ -12,33 +12,33 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** One request of a browser, with what every route needs of it. */
-record Exchange(RoutingContext context) {
+public record Exchange(RoutingContext context) {
 
-    InetAddress client() {
+    public InetAddress client() {
         return RequestSource.of(context).client();
     }
 
     /** Returns the portal's address as the browser has it, without a path. */
-    String origin() {
+    public String origin() {
         return RequestSource.of(context).origin();
     }
 
     /** Returns a string field of the JSON body. */
-    String text(String field) {
+    public String text(String field) {
         return optionalText(field).orElseThrow(() -> PortalException.malformed("a string in the field " + field));
     }
 
-    Optional<String> optionalText(String field) {
+    public Optional<String> optionalText(String field) {
         return body().getValue(field) instanceof String text ? Optional.of(text) : Optional.empty();
     }
 
     /** Returns a numeric field of the JSON body; 0 if there is none. */
-    int number(String field) {
+    public int number(String field) {
         return body().getValue(field) instanceof Integer number ? number : 0;
     }
 
     /** Returns whether a field of the request's JSON object is {@code true}. */
-    boolean flag(String field) {
+    public boolean flag(String field) {
         return body().getValue(field) instanceof Boolean flag && flag;
     }
 
@@ -52,29 +52,29 @@ record Exchange(RoutingContext context) {
         }
     }
 
-    Optional<String> cookie(String name) {
+    public Optional<String> cookie(String name) {
         return Optional.ofNullable(context.request().getCookie(prefixed(name))).map(Cookie::getValue);
     }
 
     /** Sets a session cookie with SameSite=Strict. */
-    void setCookie(String name, String value) {
+    public void setCookie(String name, String value) {
         context.response().addCookie(cookie(name, value).setSameSite(CookieSameSite.STRICT));
     }
 
     /** Sets a cookie with SameSite=Strict that the browser keeps when it is closed. */
-    void setLastingCookie(String name, String value, Duration age) {
+    public void setLastingCookie(String name, String value, Duration age) {
         context.response()
                 .addCookie(
                         cookie(name, value).setSameSite(CookieSameSite.STRICT).setMaxAge(age.toSeconds()));
     }
 
     /** Sets a cookie that the browser also sends when another site redirects back here. */
-    void setCookieForReturn(String name, String value, Duration age) {
+    public void setCookieForReturn(String name, String value, Duration age) {
         context.response()
                 .addCookie(cookie(name, value).setSameSite(CookieSameSite.LAX).setMaxAge(age.toSeconds()));
     }
 
-    void removeCookie(String name) {
+    public void removeCookie(String name) {
         context.response().addCookie(cookie(name, "").setMaxAge(0));
     }
 
@@ -91,7 +91,7 @@ record Exchange(RoutingContext context) {
     }
 
     /** Continues with a broker's response on the request's event loop. */
-    <T> Future<T> after(CompletionStage<T> call) {
+    public <T> Future<T> after(CompletionStage<T> call) {
         return Future.fromCompletionStage(call, context.vertx().getOrCreateContext());
     }
 }

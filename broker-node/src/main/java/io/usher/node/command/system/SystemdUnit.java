@@ -1,4 +1,4 @@
-package io.usher.node.command.setup;
+package io.usher.node.command.system;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,17 +23,17 @@ public record SystemdUnit(String name, SystemPrograms programs) {
      *
      * @param root of the machine
      */
-    boolean isManaged(Path root) {
+    public boolean isManaged(Path root) {
         return Files.isDirectory(root.resolve("run/systemd/system"))
                 && programs.ask("systemctl", "cat", name).isPresent();
     }
 
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return programs.ask("systemctl", "is-enabled", name).isPresent();
     }
 
     /** Whether it runs and has read this file since the file was changed. */
-    boolean isRunningWith(Path file) {
+    public boolean isRunningWith(Path file) {
         Map<String, String> state = state();
         try {
             Instant changed = Files.getLastModifiedTime(file).toInstant().minus(UNCERTAINTY);
@@ -48,12 +48,12 @@ public record SystemdUnit(String name, SystemPrograms programs) {
         }
     }
 
-    void enable() {
+    public void enable() {
         programs.run("systemctl", "enable", name);
     }
 
     /** Restarts the service, and optionally waits until it has started. */
-    void restart(boolean isAwaited) {
+    public void restart(boolean isAwaited) {
         if (isAwaited) {
             programs.run("systemctl", "restart", name);
         } else {
@@ -62,7 +62,7 @@ public record SystemdUnit(String name, SystemPrograms programs) {
     }
 
     /** Sends SIGHUP to its main process, if it runs. Its other processes would end on that signal. */
-    void hangUp() {
+    public void hangUp() {
         if ("active".equals(state().get("ActiveState"))) {
             programs.run("systemctl", "kill", "--kill-who=main", "--signal=HUP", name);
         }
@@ -74,14 +74,14 @@ public record SystemdUnit(String name, SystemPrograms programs) {
     }
 
     /** Why it ended and is not started again; empty while it runs or is being started. */
-    Optional<String> failure() {
+    public Optional<String> failure() {
         return "failed".equals(state().get("ActiveState"))
                 ? Optional.of("the service failed: " + lastLogLines())
                 : Optional.empty();
     }
 
     /** The end of its log. */
-    String lastLogLines() {
+    public String lastLogLines() {
         String log = programs.ask("journalctl", "--unit", name, "--lines", "3", "--output", "cat")
                 .orElse("");
         return log.isBlank() ? "see 'journalctl -u " + name + "'" : log.strip();

@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param client the browser's address
  * @param origin the portal's address as the browser has it, without a path
  */
-record RequestSource(InetAddress client, String origin, Route route) {
+public record RequestSource(InetAddress client, String origin, Route route) {
     static final String FORWARDED_FOR = "x-forwarded-for";
 
     private static final String KEY = RequestSource.class.getName();
@@ -32,19 +32,19 @@ record RequestSource(InetAddress client, String origin, Route route) {
     }
 
     /** Determines the source, and keeps it with the request. */
-    static RequestSource resolve(RoutingContext context, PortalConfig.Proxies proxies) {
+    public static RequestSource resolve(RoutingContext context, PortalConfig.Proxies proxies) {
         RequestSource source = read(context.request(), proxies);
         context.put(KEY, source);
         return source;
     }
 
     /** A request that Vert.x refuses as malformed has passed no handler, and counts as direct. */
-    static RequestSource of(RoutingContext context) {
+    public static RequestSource of(RoutingContext context) {
         RequestSource kept = context.get(KEY);
         return kept != null ? kept : read(context.request(), PortalConfig.Proxies.NONE);
     }
 
-    boolean isSecure() {
+    public boolean isSecure() {
         return origin.startsWith("https:");
     }
 

@@ -1,7 +1,7 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 /** The portal refuses a request. The page has a sentence for each reason, in the user's language. */
-final class PortalException extends RuntimeException {
+public final class PortalException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -13,29 +13,29 @@ final class PortalException extends RuntimeException {
      * @param status the HTTP status
      * @param message for programs and administrators; repeats nothing of the request
      */
-    PortalException(int status, String reason, String message) {
+    public PortalException(int status, String reason, String message) {
         super(message);
         this.status = status;
         this.reason = reason;
     }
 
-    static PortalException signedOut() {
+    public static PortalException signedOut() {
         return new PortalException(401, "unauthenticated", "not signed in, or the sign-in has expired");
     }
 
-    static PortalException wrongPassword() {
+    public static PortalException wrongPassword() {
         return new PortalException(401, "wrong_password", "incorrect user name or password");
     }
 
-    static PortalException malformed(String expected) {
+    public static PortalException malformed(String expected) {
         return new PortalException(400, "invalid_argument", "expected " + expected);
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
-    String reason() {
+    public String reason() {
         return reason;
     }
 }

@@ -1,4 +1,4 @@
-package io.usher.node.command.setup;
+package io.usher.node.command.system;
 
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
@@ -28,7 +28,7 @@ public record SystemPrograms(List<Path> path) {
     }
 
     /** Those on the PATH, and those for administrators, which 'su' leaves out. */
-    static SystemPrograms of(Map<String, String> environment) {
+    public static SystemPrograms of(Map<String, String> environment) {
         Stream<String> own = Stream.of(environment.getOrDefault("PATH", "").split(":"));
         return new SystemPrograms(Stream.concat(own, Stream.of("/usr/sbin", "/sbin"))
                 .filter(folder -> !folder.isEmpty())
@@ -36,7 +36,7 @@ public record SystemPrograms(List<Path> path) {
                 .toList());
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return find(name).isPresent();
     }
 
@@ -53,7 +53,7 @@ public record SystemPrograms(List<Path> path) {
      * @return what it printed
      * @throws CommandFailedException if it is missing or ended with another status than 0
      */
-    String run(String name, String... arguments) {
+    public String run(String name, String... arguments) {
         try {
             return perform(name, arguments);
         } catch (SessionSourceException e) {
@@ -66,7 +66,7 @@ public record SystemPrograms(List<Path> path) {
     }
 
     /** What it printed; empty if it is missing or ended with another status than 0. */
-    Optional<String> ask(String name, String... arguments) {
+    public Optional<String> ask(String name, String... arguments) {
         try {
             return Optional.of(perform(name, arguments));
         } catch (SessionSourceException e) {

@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.RateLimiter;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns the results and failures of routes into responses. Thread-safe. */
-final class Replies {
+public final class Replies {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
     /** Verdicts on a user's own host that the request itself has woken. */
@@ -27,13 +27,13 @@ final class Replies {
     private final RateLimiter lines = RateLimiter.create(1);
 
     /** Returns a handler that answers with the result of a route. */
-    static Handler<RoutingContext> json(Function<Exchange, Future<JsonObject>> route) {
+    public static Handler<RoutingContext> json(Function<Exchange, Future<JsonObject>> route) {
         return context ->
                 route.apply(new Exchange(context)).onSuccess(context::json).onFailure(context::fail);
     }
 
     /** Returns a handler that answers with the files below a path, which has no slash at its end. */
-    static Handler<RoutingContext> files(String prefix, StaticFiles files) {
+    public static Handler<RoutingContext> files(String prefix, StaticFiles files) {
         return context -> files.find(context.vertx(), context.normalizedPath().substring(prefix.length()))
                 .map(file -> file.orElseThrow(
                         () -> new PortalException(404, "not_found", "page not found; the portal is at /")))
@@ -42,7 +42,7 @@ final class Replies {
     }
 
     /** Answers a request that has failed. */
-    void failed(RoutingContext context) {
+    public void failed(RoutingContext context) {
         PortalException refusal = context.failure() == null || context.statusCode() < 500
                 ? new PortalException(context.statusCode(), "invalid_argument", "malformed request")
                 : refusal(new Exchange(context), context.failure());
@@ -53,14 +53,14 @@ final class Replies {
     }
 
     /** Logs a refusal, unless another one has just been logged. */
-    void log(Exchange exchange, String reason, String text) {
+    public void log(Exchange exchange, String reason, String text) {
         if (lines.tryAcquire()) {
             LOG.info("refused client={} reason={}: {}", exchange.client().getHostAddress(), reason, text);
         }
     }
 
     /** A broker's message can name roles, rules and hosts, so it is only logged; the browser gets just the reason. */
-    PortalException refusal(Exchange exchange, Throwable failure) {
+    public PortalException refusal(Exchange exchange, Throwable failure) {
         for (Throwable cause : Throwables.getCausalChain(failure)) {
             if (cause instanceof PortalException own) {
                 return own;
