@@ -57,7 +57,7 @@ const steps = {
   },
   async startClock(page) {
     await awaitTerminal(page);
-    await page.keyboard.type("clear; while :; do printf '\\r%s' $EPOCHREALTIME; read -t 0.1; done\n");
+    await page.keyboard.type(". ./clock\n");
     await page.evaluate(watchClock);
   },
   // In seconds since the previous call, once the clock runs steadily.

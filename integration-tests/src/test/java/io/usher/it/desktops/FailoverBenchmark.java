@@ -58,7 +58,11 @@ class FailoverBenchmark {
     @Test
     void timeWithoutAPicture() throws IOException {
         TrustingBrowser browser = new TrustingBrowser(site, VIRTUAL_IP);
-        browser.open(SHARED_PORTAL, site.newUser(), "terminal");
+        LabUser user = site.newUser();
+        Files.writeString(
+                site.host().file("/home/" + user.name() + "/clock"),
+                "clear; while :; do printf '\\r%s' $EPOCHREALTIME; read -t 0.1; done\n");
+        browser.open(SHARED_PORTAL, user, "terminal");
         browser.run("startClock");
         Path report = Path.of("target", "desktop-faults.txt");
         Files.writeString(

@@ -1,7 +1,7 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.agent.launch.HelperSetup;
+import io.usher.node.command.system.SystemPrograms;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

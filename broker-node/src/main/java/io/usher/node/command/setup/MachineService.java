@@ -1,8 +1,8 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemdUnit;
-import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.command.setup.MachineFolders.Service;
+import io.usher.node.command.system.SystemPrograms;
+import io.usher.node.command.system.SystemdUnit;
 
 /** A service of Usher on this machine. */
 public record MachineService(Service service, MachineFolders folders, SystemPrograms programs) {

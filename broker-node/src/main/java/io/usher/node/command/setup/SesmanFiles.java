@@ -1,11 +1,11 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemdUnit;
-import io.usher.node.command.system.SystemPrograms;
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.command.system.SystemPrograms;
+import io.usher.node.command.system.SystemdUnit;
 import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;

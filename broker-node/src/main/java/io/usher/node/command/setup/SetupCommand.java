@@ -1,12 +1,12 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Version;
 import io.usher.node.cli.option.DryRunOption;
 import io.usher.node.cli.option.VerbosityOption;
+import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.telemetry.Logging;
 import java.io.PrintWriter;
 import java.nio.file.Path;

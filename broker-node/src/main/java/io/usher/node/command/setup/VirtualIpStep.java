@@ -1,11 +1,11 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemdUnit;
-import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.command.setup.MachineFolders.Service;
+import io.usher.node.command.system.SystemPrograms;
+import io.usher.node.command.system.SystemdUnit;
 import io.usher.node.wire.Subnet;
 import io.usher.node.wire.VirtualIps;
 import io.usher.proto.v1.Gateway;

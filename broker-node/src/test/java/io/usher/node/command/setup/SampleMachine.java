@@ -1,8 +1,8 @@
 package io.usher.node.command.setup;
 
-import io.usher.node.command.system.SystemPrograms;
 import static org.awaitility.Awaitility.await;
 
+import io.usher.node.command.system.SystemPrograms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

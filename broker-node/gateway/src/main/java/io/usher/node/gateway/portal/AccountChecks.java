@@ -1,12 +1,12 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SignInStatus;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
 import io.usher.proto.v1.ConfirmSignInRequest;

@@ -1,13 +1,13 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Replies;
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Ticker;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.signin.AttemptLimits;
 import io.usher.proto.v1.BeginSignInAttemptRequest;

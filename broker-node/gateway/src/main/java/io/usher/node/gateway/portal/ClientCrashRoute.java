@@ -1,9 +1,9 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.util.concurrent.RateLimiter;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import org.slf4j.Logger;

@@ -1,7 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.protobuf.Message;
 import com.google.rpc.Status;
 import io.grpc.ClientInterceptor;
@@ -9,6 +7,8 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.StatusProto;
 import io.usher.client.ChannelSettings;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.web.ErrorText;
 import io.usher.node.web.MalformedJsonException;
 import io.usher.node.web.MessageJson;

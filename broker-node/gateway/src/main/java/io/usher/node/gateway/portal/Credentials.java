@@ -1,8 +1,8 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.core.model.Identifier;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 
 /**
  * What a person has typed to sign in.

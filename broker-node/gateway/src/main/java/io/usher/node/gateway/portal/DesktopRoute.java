@@ -1,12 +1,12 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Replies;
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.hash.HashCode;
 import com.google.common.primitives.Ints;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.rdp.DesktopRelay;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostConnector;

@@ -1,10 +1,10 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Replies;
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.nayuki.qrcodegen.QrCode;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.proto.v1.CreateChallengeRequest;
 import io.usher.proto.v1.EnrollSecondFactorRequest;
 import io.usher.proto.v1.FactorClient;

@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Throwables;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
@@ -9,6 +8,7 @@ import io.usher.client.CallFailedException;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;

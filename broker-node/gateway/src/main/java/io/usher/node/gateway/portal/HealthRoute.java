@@ -1,10 +1,10 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Suppliers;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;

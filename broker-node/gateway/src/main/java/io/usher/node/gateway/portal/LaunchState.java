@@ -1,8 +1,8 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;

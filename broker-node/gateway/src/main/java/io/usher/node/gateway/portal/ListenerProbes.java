@@ -1,7 +1,7 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -1,12 +1,12 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.LogonServiceGrpc;

@@ -1,7 +1,7 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.base.Splitter;
+import io.usher.node.gateway.portal.http.Exchange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.BrowserRules;
-import io.usher.node.gateway.portal.http.Replies;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
+import io.usher.node.gateway.portal.http.BrowserRules;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;

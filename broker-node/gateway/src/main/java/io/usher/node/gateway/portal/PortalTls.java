@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import com.google.common.collect.Iterables;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.rdp.ClientAddresses;
@@ -17,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /** The certificates of a portal. Thread-safe. */
@@ -25,7 +23,7 @@ public final class PortalTls {
     private final X509ExtendedKeyManager configured;
     private final Optional<PortalKeys> atOwnAddress;
     private final Optional<PortalKeys> atSharedAddress;
-    private final AtomicReference<Optional<ServerCertificate>> shared = new AtomicReference<>(Optional.empty());
+    private volatile Optional<ServerCertificate> shared = Optional.empty();
     private final Optional<PortalFiles> files;
     private String sharedPem = "";
 
@@ -33,8 +31,8 @@ public final class PortalTls {
         X509ExtendedKeyManager own = ReloadedTls.key(tls.certificate(), tls.key());
         configured = own;
         files = tls.trustedFiles();
-        atOwnAddress = files.map(found -> PortalKeys.of(found, own, shared::get, false));
-        atSharedAddress = files.map(found -> PortalKeys.of(found, own, shared::get, true));
+        atOwnAddress = files.map(found -> PortalKeys.of(found, own, () -> shared, false));
+        atSharedAddress = files.map(found -> PortalKeys.of(found, own, () -> shared, true));
     }
 
     /** Turns TLS on for a server. */
@@ -49,8 +47,7 @@ public final class PortalTls {
     }
 
     boolean isShared(InetAddress destination) {
-        return shared.get()
-                .filter(certificate -> certificate.covers(ClientAddresses.text(destination)))
+        return shared.filter(certificate -> certificate.covers(ClientAddresses.text(destination)))
                 .isPresent();
     }
 
@@ -59,15 +56,15 @@ public final class PortalTls {
         if (files.isPresent() && !pem.equals(sharedPem)) {
             Path file = files.get().sharedAuthority();
             ServerCertificate certificate = ServerCertificate.of(file, pem.getBytes(StandardCharsets.US_ASCII));
-            shared.set(Optional.of(certificate));
-            PemFiles.replace(file, PemFiles.text(Iterables.getLast(certificate.chain())));
+            shared = Optional.of(certificate);
+            PemFiles.replace(file, PemFiles.text(certificate.chain().get(1)));
             sharedPem = pem;
         }
     }
 
     /** Stops presenting it. */
     public synchronized void removeShared() throws IOException {
-        shared.set(Optional.empty());
+        shared = Optional.empty();
         sharedPem = "";
         if (files.isPresent()) {
             Files.deleteIfExists(files.get().sharedAuthority());

@@ -1,9 +1,9 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.RequestSource;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.files.RdpFile;
 import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.RequestSource;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.vertx.core.Future;

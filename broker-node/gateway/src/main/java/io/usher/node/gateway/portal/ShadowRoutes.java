@@ -1,13 +1,13 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Replies;
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.common.hash.HashCode;
 import io.usher.client.ChannelSettings;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.proto.v1.Role;

@@ -1,11 +1,11 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.PortalException;
-import io.usher.node.gateway.portal.http.Exchange;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;

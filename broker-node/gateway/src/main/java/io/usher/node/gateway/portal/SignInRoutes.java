@@ -1,7 +1,7 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.Replies;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.rdp.NlaLogon;
 import io.usher.node.wire.SignInToken;
 import io.vertx.core.Future;

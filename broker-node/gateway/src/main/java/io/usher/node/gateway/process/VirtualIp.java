@@ -87,7 +87,10 @@ final class VirtualIp {
             return State.STATE_HOLDER;
         }
         return directory
-                        .filter(own -> own.resolveSibling("usher-virtual-ip/vrrp.pid").toFile().length() > 0)
+                        .filter(own -> own.resolveSibling("usher-virtual-ip/vrrp.pid")
+                                        .toFile()
+                                        .length()
+                                > 0)
                         .isPresent()
                 ? State.STATE_STANDBY
                 : State.STATE_FAILED;
