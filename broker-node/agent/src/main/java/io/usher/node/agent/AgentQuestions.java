@@ -42,6 +42,9 @@ public record AgentQuestions(
 
     /** Called by the agent's loop, and does not block it. */
     CompletionStage<Answer> answer(Question question, Presence presence) {
+        if (question.hasPrepareLogon()) {
+            presence.expectPortalLogon(question.getPrepareLogon().getSession());
+        }
         Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {
             case APPLICATIONS -> applications.map(installed -> installed.answer(question));
             case SHADOW ->

@@ -41,6 +41,9 @@ final class Presence {
     /** The sessions whose client may connect again with its .rdp file. */
     private final Set<SessionId> expectedBack = new TreeSet<>();
 
+    /** The sessions whose connected clients make way for the next one. */
+    private final Set<SessionId> superseded = new TreeSet<>();
+
     private Optional<List<ObservedSession>> observed = Optional.empty();
 
     private final Map<SessionId, UnnamedArrival> unnamed = new TreeMap<>();
@@ -101,6 +104,9 @@ final class Presence {
      * @return completes when the client has to be closed
      */
     CompletionStage<Void> connected(SessionId session) {
+        if (superseded.remove(session)) {
+            closeClients(session);
+        }
         connected.add(session);
         return clientEnds.computeIfAbsent(session, first -> new CompletableFuture<>());
     }
@@ -111,8 +117,24 @@ final class Presence {
      */
     void closeArrivingClients(SessionId session) {
         if (sessionOfKey.containsValue(session) && arrivals.remove(session) != null) {
-            Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
+            closeClients(session);
         }
+    }
+
+    private void closeClients(SessionId session) {
+        Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
+    }
+
+    /**
+     * Has the next client of sessions/{session} close the present ones, since a portal has authenticated its user. xrdp
+     * would close them too, but then waits two seconds for its channel server. A ticket alone is not enough: anybody
+     * can get one by a user's name.
+     */
+    void expectPortalLogon(String session) {
+        desktop(session)
+                .map(desktop -> sessionOfKey.get(desktop.key()))
+                .filter(connected::contains)
+                .ifPresent(superseded::add);
     }
 
     /** The same for the desktop with this key. */
@@ -126,6 +148,7 @@ final class Presence {
         arrivals.computeIfPresent(session, (same, arrival) -> new Arrival(arrival.user(), now, arrival.at()));
         if (!connected.contains(session)) {
             clientEnds.remove(session);
+            superseded.remove(session);
             // No inventory is sent while a user's name is unknown, and a user who has left is not worth a long wait.
             unnamed.computeIfPresent(
                     session, (same, arrival) -> new UnnamedArrival(arrival.user(), now.plus(LATE_DESKTOP)));

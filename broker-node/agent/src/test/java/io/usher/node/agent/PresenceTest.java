@@ -56,6 +56,22 @@ class PresenceTest {
     }
 
     @Test
+    void onlyALogonFromAPortalClosesTheEarlierClients() {
+        presence.arrived(SESSION, "alice", NOW);
+        presence.observe(List.of(desktop(ObservedState.ACTIVE)), NOW);
+        var earlier = presence.connected(SESSION);
+        presence.connected(SESSION);
+        presence.expectPortalLogon(AgentResourceNames.session(SESSION));
+        assertThat(earlier).isNotDone();
+
+        var tab = presence.connected(SESSION);
+        presence.connected(SESSION);
+
+        assertThat(earlier).isDone();
+        assertThat(tab).isNotDone();
+    }
+
+    @Test
     void forgetsAnArrivalThatLedToNothing() {
         presence.arrived(SESSION, "alice", NOW);
 
