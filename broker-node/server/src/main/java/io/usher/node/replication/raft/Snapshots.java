@@ -126,6 +126,7 @@ final class Snapshots implements StateMachineStorage {
     }
 
     /** Has no digest: Ratis computes one while it sends the file. */
+    @SuppressWarnings("NullAway") // Our own class in that package of Ratis marks all of it as non-null.
     private static SnapshotInfo info(SnapshotFile snapshot) {
         return new SingleFileSnapshotInfo(new FileInfo(snapshot.path(), null), snapshot.term(), snapshot.index());
     }
