@@ -12,7 +12,7 @@ import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
 import { Opening } from "./opening.js";
-import { AGENT_STOPPED, FINAL, stateAfterAgentStop, whyTheHostClosed } from "./reconnect.js";
+import { AGENT_STOPPED, FINAL, mayBeUpgrading, stateAfterAgentStop, whyTheHostClosed } from "./reconnect.js";
 import { backOff } from "./retry.js";
 import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
@@ -84,7 +84,7 @@ async function work() {
     failures = wasShown ? 0 : failures + 1;
     hostFailures = wasShown ? 0 : hostFailures + Number(reason !== "unreachable");
     hasAgentStopped = wasShown ? reason === AGENT_STOPPED : hasAgentStopped;
-    if (!PASSING.includes(reason) || hostFailures === HOST_ATTEMPTS) {
+    if (!(PASSING.includes(reason) || mayBeUpgrading(reason, hasAgentStopped)) || hostFailures === HOST_ATTEMPTS) {
       return reason;
     }
     if (reason === "changed") {
@@ -106,7 +106,8 @@ async function work() {
       opening.sessionLost();
       dropPicture();
     }
-    seat = await seatAfter(seat, state);
+    seat = await seatAfter(seat, state)
+      .catch((error) => mayBeUpgrading(error.code, hasAgentStopped) ? seat : Promise.reject(error));
   }
 }
 

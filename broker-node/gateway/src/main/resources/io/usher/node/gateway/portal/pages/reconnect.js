@@ -43,6 +43,16 @@ export async function stateAfterAgentStop(seat) {
 }
 
 /**
+ * The brokers may declare the host lost in the middle of an attempt to return. The page then goes on waiting for its
+ * agent, since a new session on another host would take the place of the user's open work.
+ * @param {string} reason why the attempt failed
+ * @param {boolean} hasAgentStopped
+ */
+export function mayBeUpgrading(reason, hasAgentStopped) {
+  return hasAgentStopped && reason === "host_is_lost";
+}
+
+/**
  * In doubt it is, since an administrator's disconnect must hold. Gateways of earlier releases refuse the call.
  * @param {{ launch: string }} seat
  */
