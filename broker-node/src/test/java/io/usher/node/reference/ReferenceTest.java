@@ -64,6 +64,8 @@ class ReferenceTest {
                 .forEach(fault -> reasons.add(fault.toString().toLowerCase(Locale.ROOT)));
         // Named after a constant of LaunchState.
         reasons.add("host_lost");
+        // The answer to another gateway's probe, which is neither logged nor counted.
+        reasons.remove("probe");
 
         assertThat(matches(REASON_IN_PAGE, Files.readString(ErrorsPage.GATEWAY_REASONS)))
                 .as("reasons in %s", ErrorsPage.GATEWAY_REASONS)

@@ -119,7 +119,7 @@ final class FileTokens implements TunnelAdmission {
                 .thenCompose(request -> {
                     // Counted late, so that a client's retries during an outage of the brokers do not use the file up.
                     if (usage.tunnels().incrementAndGet() > MAX_TUNNELS) {
-                        throw refused("file_used_up", user, "was used too often");
+                        throw new RelayException("file_used_up", describe(user, "was used too often"));
                     }
                     return assigner.assign(
                             new Visitor(token.signInToken(), signIn, SignInSecrets.NONE), client, request);
@@ -140,11 +140,12 @@ final class FileTokens implements TunnelAdmission {
                 return CompletableFuture.completedFuture(isLaunched ? token.reconnectTo(own.get()) : token.launch());
             }
             if (isExpired) {
-                throw refused("file_expired", user, "has expired, and has no session to return to");
+                throw new RelayException(
+                        "file_expired", describe(user, "has expired, and has no session to return to"));
             }
             return hasEnded(token, lastSession).thenApply(hasEnded -> {
                 if (hasEnded) {
-                    throw refused("file_expired", user, "belongs to a session that has ended");
+                    throw new RelayException("file_expired", describe(user, "belongs to a session that has ended"));
                 }
                 return token.launch();
             });
@@ -178,8 +179,8 @@ final class FileTokens implements TunnelAdmission {
                         : CompletableFuture.failedFuture(cause));
     }
 
-    private static RelayException refused(String reason, String user, String problem) {
-        return new RelayException(reason, "the .rdp file of user='" + user + "' " + problem);
+    private static String describe(String user, String problem) {
+        return "the .rdp file of user='" + user + "' " + problem;
     }
 
     private static TunnelTarget target(Assignment assignment) {
