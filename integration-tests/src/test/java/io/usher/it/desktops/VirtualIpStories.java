@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +26,16 @@ class VirtualIpStories {
 
     @Test
     void anExistingSiteRemovesAndAddsTheAddress() {
+        // Leaves the address in the brokers' ARP tables.
+        site.brokers().forEach(machine -> machine.fetchFromPortal("--insecure " + SHARED_PORTAL));
         site.usher("site remove-address --yes");
-        Waiting.until("nobody has the address", LIMIT, () -> machines.holders().isEmpty());
+        for (LabServer machine : site.brokers()) {
+            Waiting.until(
+                    "keepalived has stopped",
+                    LIMIT,
+                    () -> Files.notExists(machine.file("/run/usher-virtual-ip/request")));
+        }
+        assertThat(machines.holders()).isEmpty();
 
         // A machine that answers nothing but ARP.
         site.host()

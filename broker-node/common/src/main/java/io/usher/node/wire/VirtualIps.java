@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Checks whether an address can be a virtual IP. */
 public final class VirtualIps {
@@ -37,16 +40,22 @@ public final class VirtualIps {
      */
     public static boolean isInUse(String address) {
         try {
+            // The table keeps a former virtual IP, with the hardware address of the gateway that held it last.
+            Map<String, String> before = arpTable();
+            boolean isLeftOver = Collections.frequency(before.values(), before.getOrDefault(address, "")) > 1;
             return InetAddresses.forString(address).isReachable(PROBE_MILLIS)
-                    || (Files.exists(ARP_TABLE) && isResolved(address, Files.readAllLines(ARP_TABLE)));
+                    || (!isLeftOver && arpTable().containsKey(address));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot check whether " + address + " is in use", e);
         }
     }
 
-    private static boolean isResolved(String address, List<String> arpTable) {
-        return arpTable.stream()
+    /** Returns the hardware addresses that the kernel knows, by IP address. */
+    private static Map<String, String> arpTable() throws IOException {
+        List<String> lines = Files.exists(ARP_TABLE) ? Files.readAllLines(ARP_TABLE) : List.of();
+        return lines.stream()
                 .map(line -> line.split(" +", -1))
-                .anyMatch(fields -> fields[0].equals(address) && fields[2].equals(RESOLVED));
+                .filter(fields -> fields[2].equals(RESOLVED))
+                .collect(Collectors.toMap(fields -> fields[0], fields -> fields[3], (first, second) -> first));
     }
 }

@@ -17,6 +17,7 @@ import io.usher.proto.v1.SharedAddressServiceGrpc;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -66,14 +67,25 @@ record VirtualIpStep(String address, MachineFolders folders, SystemPrograms prog
 
     @Override
     public boolean isDone() {
+        return present().filter(shared -> shared.getHoldersCount() > 0).isPresent();
+    }
+
+    private Optional<SharedAddress> present() {
         return new LocalBroker(folders)
                 .sharedAddress()
-                .filter(present -> present.getVirtualIp().equals(address) && present.getHoldersCount() > 0)
-                .isPresent();
+                .filter(shared -> shared.getVirtualIp().equals(address));
     }
 
     @Override
     public void run() {
+        // Setting it again would reset a router id that an administrator has chosen.
+        if (present().isEmpty()) {
+            set();
+        }
+        await(this::isDone);
+    }
+
+    private void set() {
         try (BrokerClient broker = new LocalBroker(folders).connect()) {
             // The broker checks the address against the subnets that gateways have reported.
             await(() -> broker
@@ -87,7 +99,6 @@ record VirtualIpStep(String address, MachineFolders folders, SystemPrograms prog
                             .setSharedAddress(SharedAddress.newBuilder().setVirtualIp(address))
                             .build());
         }
-        await(this::isDone);
     }
 
     private void await(BooleanSupplier condition) {
