@@ -101,7 +101,10 @@ class AvailabilityStories {
 
         others.forEach(machine -> machine.type("systemctl stop usher-broker"));
         site.brokers().forEach(machine -> machines.awaitRank(machine, 0));
-        haproxy.awaitOutput("healthy/" + holder.name() + " is stopping");
+        await("HAProxy finds no gateway healthy").atMost(LIMIT).until(() -> {
+            String log = Files.readString(haproxy.log());
+            return log.lastIndexOf("'healthy' has no server") > log.lastIndexOf("Layer7 check passed");
+        });
         typeAndSave(browser, "minority");
         others.forEach(machine -> machine.type("systemctl start --no-block usher-broker"));
         assertThat(machines.promoteHolder()).isEqualTo(holder);
@@ -126,7 +129,7 @@ class AvailabilityStories {
 
     private static String awaitFocus(String program) {
         return "timeout 90 sh -c 'until xprop -id $(xdotool getactivewindow) WM_CLASS | grep " + program
-                + "; do sleep 0.2; done'";
+                + "; do wmctrl -x -a " + program + "; sleep 0.2; done'";
     }
 
     private void typeAndSave(TrustingBrowser browser, String word) throws IOException {
@@ -170,7 +173,9 @@ class AvailabilityStories {
         LabUser user = site.newUser();
         String home = "/home/" + user.name();
         host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl restart xrdp");
-        Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
+        Files.writeString(
+                host.file(home + "/.xsession"),
+                "openbox & until wmctrl -m; do sleep 0.2; done; " + startEditor() + " && touch ready; wait\n");
         documents.add(host.file(home + "/notes.txt"));
         site.usher("pool create plain && usher host add " + host.address() + " --id plain --pool plain --agentless"
                 + " && usher resource create plain --pool plain");

@@ -38,7 +38,6 @@ final class HealthRoute implements Handler<RoutingContext> {
     private static final Duration BETWEEN_CONTACTS = Duration.ofSeconds(61);
 
     private final Supplier<CompletionStage<?>> read;
-    private volatile boolean hasPassed;
 
     HealthRoute(SiteClient brokers) {
         ListSessionsRequest request =
@@ -59,16 +58,6 @@ final class HealthRoute implements Handler<RoutingContext> {
     void addTo(Router router, Vertx vertx) {
         keepInTouch(vertx);
         router.route("/healthz").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(this);
-        router.get("/healthz/drain").handler(this::drainIfFailing);
-    }
-
-    /**
-     * Answers at once, with the previous result. So a load balancer can tell a dead gateway from one without brokers,
-     * whose open desktops still work. HAProxy takes 404 to mean: keep the connections, but send no new ones.
-     */
-    private void drainIfFailing(RoutingContext context) {
-        read.get().whenComplete((answer, cause) -> hasPassed = cause == null);
-        context.response().setStatusCode(hasPassed ? 200 : 404).end();
     }
 
     /**
