@@ -127,9 +127,10 @@ class AvailabilityStories {
         return "touch notes.txt; setsid -f mousepad notes.txt >/dev/null 2>&1; " + awaitFocus("mousepad");
     }
 
+    /** Openbox ignores a window that appears while it starts until it gets another event, so this sends one. */
     private static String awaitFocus(String program) {
         return "timeout 90 sh -c 'until xprop -id $(xdotool getactivewindow) WM_CLASS | grep " + program
-                + "; do wmctrl -x -a " + program + "; sleep 0.2; done'";
+                + "; do wmctrl -s 0; sleep 0.2; done'";
     }
 
     private void typeAndSave(TrustingBrowser browser, String word) throws IOException {
@@ -173,9 +174,7 @@ class AvailabilityStories {
         LabUser user = site.newUser();
         String home = "/home/" + user.name();
         host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl restart xrdp");
-        Files.writeString(
-                host.file(home + "/.xsession"),
-                "openbox & until wmctrl -m; do sleep 0.2; done; " + startEditor() + " && touch ready; wait\n");
+        Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
         documents.add(host.file(home + "/notes.txt"));
         site.usher("pool create plain && usher host add " + host.address() + " --id plain --pool plain --agentless"
                 + " && usher resource create plain --pool plain");
