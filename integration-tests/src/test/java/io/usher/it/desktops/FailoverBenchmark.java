@@ -41,17 +41,20 @@ class FailoverBenchmark {
 
     private List<Fault> faults() {
         Consumer<LabServer> start = machine -> machine.type("systemctl start" + SERVICES);
+        Consumer<LabServer> kill = machine -> machine.type("systemctl kill --signal KILL" + SERVICES);
+        Consumer<LabServer> boot = machine -> {
+            machines.plugIn(machine);
+            start.accept(machine);
+        };
         // A lab machine cannot boot twice. This is what the others see of a reboot.
         Consumer<LabServer> shutDown = machine -> machine.type("systemctl stop" + SERVICES);
         return List.of(
-                new Fault(
-                        "processes killed", machine -> machine.type("systemctl kill --signal KILL" + SERVICES), start),
+                new Fault("processes killed", kill, start),
                 new Fault("machine unplugged", machines::unplug, machines::plugIn),
                 new Fault("machine frozen", machines::freeze, machines::thaw),
-                new Fault("reboot", shutDown.andThen(machines::unplug), machine -> {
-                    machines.plugIn(machine);
-                    start.accept(machine);
-                }),
+                new Fault("reboot", shutDown.andThen(machines::unplug), boot),
+                // Each trial restarts the holder's services, so no successor has served a desktop before.
+                new Fault("unplugged, cold", machines::unplug, kill.andThen(boot)),
                 new Fault("upgrade", machine -> machine.type(FailoverMachines.UPGRADE), start));
     }
 

@@ -74,7 +74,13 @@ class ReconnectBenchmark {
     private final Queue<PortalClient> idleBrowsers = new ConcurrentLinkedQueue<>();
     private final Queue<String> refusals = new ConcurrentLinkedQueue<>();
 
-    private record Gateway(int port, OsProcess process) {}
+    private record Gateway(int port, OsProcess process) {
+        Duration cpuTime() {
+            return ProcessHandle.of(process.pid())
+                    .flatMap(handle -> handle.info().totalCpuDuration())
+                    .orElseThrow();
+        }
+    }
 
     ReconnectBenchmark(Workspace workspace) throws Exception {
         this.workspace = workspace;
@@ -93,9 +99,10 @@ class ReconnectBenchmark {
         List<String> tokens = connectUsers(doomed, directory);
         Set<String> sessions = awaitActiveSessions(client);
 
+        Duration cpuBefore = survivor.cpuTime();
         List<Duration> times = failOver(tokens, doomed, survivor);
 
-        report(times);
+        report(times, survivor.cpuTime().minus(cpuBefore));
         assertThat(awaitActiveSessions(client)).isEqualTo(sessions);
         assertThat(Set.copyOf(refusals)).isEmpty();
     }
@@ -104,16 +111,19 @@ class ReconnectBenchmark {
         cluster.awaitPrimary();
         UsherClient client = workspace.keep(cluster.client());
         Farm.setUp(client, Pool.newBuilder().setMaxSessionsPerHost(USERS));
-        workspace.keep(SimulatedHosts.start(new SimulatedHosts.Settings(
-                HOSTS,
-                new HostId("host"),
-                new PoolId(Farm.POOL),
-                brokers(cluster),
-                new BrokerSecurity.None(),
-                0,
-                0,
-                0,
-                Optional.empty())));
+        // Hosts that are started together share one thread, which would have to verify all tickets.
+        for (int number = 0; number < HOSTS; number++) {
+            workspace.keep(SimulatedHosts.start(new SimulatedHosts.Settings(
+                    1,
+                    new HostId("host" + number),
+                    new PoolId(Farm.POOL),
+                    brokers(cluster),
+                    new BrokerSecurity.None(),
+                    0,
+                    0,
+                    0,
+                    Optional.empty())));
+        }
         Waiting.until("the hosts are up", LIMIT, () -> Farm.hostsUp(client) == HOSTS);
         return client;
     }
@@ -222,14 +232,16 @@ class ReconnectBenchmark {
                         names -> names.size() == USERS);
     }
 
-    private void report(List<Duration> times) throws IOException {
+    private void report(List<Duration> times, Duration gatewayCpu) throws IOException {
         String text = String.format(
                 Locale.ROOT,
-                "%,d tunnels from one address, gateway killed: half back after %.1f s, all after %.1f s, %d refusals%n",
+                "%,d tunnels from one address, gateway killed: half back after %.1f s, all after %.1f s, %d refusals,"
+                        + " %.1f s of CPU time in the gateway%n",
                 USERS,
                 times.get(USERS / 2 - 1).toMillis() / 1e3,
                 times.get(USERS - 1).toMillis() / 1e3,
-                refusals.size());
+                refusals.size(),
+                gatewayCpu.toMillis() / 1e3);
         System.out.print(text);
         String file = System.getProperty("usher.report", "");
         if (!file.isEmpty()) {
