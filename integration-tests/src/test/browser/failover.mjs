@@ -70,6 +70,10 @@ const steps = {
   }
 };
 
+const terminalTile = (page) => page.getByRole("link", { name: "terminal", exact: true });
+// Steps that finish what an earlier one has begun in its window.
+const continuations = {};
+
 const stepsInNewWindow = {
   async open(page, portal, user, password, title) {
     pages.push(page);
@@ -77,6 +81,29 @@ const stepsInNewWindow = {
     await signIn(page, portal, user, password);
     await open(page, title);
     await rememberConnection(page);
+  },
+  async downloadFile(page, portal, user, password, path) {
+    await signIn(page, portal, user, password);
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: /Download an .rdp file for .terminal/ }).click();
+    await (await download).saveAs(path);
+    await page.close();
+  },
+  async joinQueue(page, portal, user, password) {
+    await signIn(page, portal, user, password);
+    await terminalTile(page).click();
+    await page.getByText(/You are number .1. in the queue/).waitFor();
+    let launches = 0;
+    page.on("request", (request) => launches += Number(request.url().endsWith("/api/launch")));
+    continuations.awaitSeat = async () => {
+      await awaitTerminal(page);
+      assert.equal(launches, 0, "a second launch would have joined the end of the queue");
+    };
+  },
+  async startSignIn(page, portal, user, password) {
+    const watching = page.waitForEvent("websocket").then((socket) => socket.waitForEvent("framereceived"));
+    await Promise.all([watching, signIn(page, portal, user, password)]);
+    continuations.awaitSignIn = () => terminalTile(page).waitFor();
   },
   async findInConsole(page, portal, text) {
     await page.goto((await usher("console", "--url", portal)).stdout.match(/https:\S+/)[0]);
@@ -88,6 +115,9 @@ const stepsInNewWindow = {
 };
 
 async function perform(browser, [name, ...values]) {
+  if (name in continuations) {
+    return continuations[name]();
+  }
   if (name in steps) {
     return Promise.all(pages.map((page) => steps[name](page, ...values)));
   }
@@ -115,7 +145,7 @@ await withBrowser(async (browser) => {
       console.log(`step ${++number}: ${await perform(browser, line.split("\t")) ?? ""}`);
     }
   } catch (error) {
-    for (const page of pages) {
+    for (const page of browser.contexts().flatMap((context) => context.pages())) {
       console.log(await page.locator("body").innerText(), page.faults);
       await page.screenshot({ path: process.env.LAB_SCREENSHOT });
     }

@@ -109,7 +109,8 @@ final class NotificationsAreSentOnce implements Invariant {
         List<Host> open = hosts.stream()
                 .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
                 .filter(host -> !host.isLost() && host.powerState() != PowerState.FAILED)
-                .filter(host -> host.powerState() != PowerState.ON || !host.status().load().draining())
+                .filter(host -> host.powerState() != PowerState.ON
+                        || !host.status().load().draining())
                 .toList();
         int taken = open.stream().mapToInt(host -> taken(image, host)).sum();
         int seats = open.stream()

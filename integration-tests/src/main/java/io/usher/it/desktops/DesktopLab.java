@@ -161,6 +161,18 @@ public final class DesktopLab implements AutoCloseable {
         return startClient(user, List.of(file.toString()), 0);
     }
 
+    /** Starts the client of a server's Debian release, with its files, on the client machine's network and screen. */
+    DesktopClient openWithClientOf(LabServer server, LabUser user, List<String> arguments) {
+        List<String> prefix = new ArrayList<>(client.intoItsNetwork());
+        prefix.addAll(server.machine().intoAllButItsNetwork());
+        return startClient(prefix, user, arguments, 0);
+    }
+
+    /** Types into the window at the left. Without a window manager, the focus follows the pointer. */
+    void typeIntoWindow(String text) {
+        client.run("env", "DISPLAY=" + DISPLAY, "xdotool", "mousemove", "200", "200", "type", text);
+    }
+
     /** Starts a client with these arguments in this machine's network, where the portals are. */
     DesktopClient openOnLoopback(LabUser user, List<String> arguments) {
         return startClient(client.intoAllButItsNetwork(), user, arguments, 0);

@@ -58,6 +58,58 @@ class AvailabilityStories {
     }
 
     @Test
+    void anRdpClientASignInAndAPlaceInTheQueueOutliveAnUnpluggedHolder() throws IOException {
+        TrustingBrowser browser = new TrustingBrowser(site, VIRTUAL_IP);
+        LabUser working = site.newUser();
+        Path file = site.host().file("/root/terminal.rdp");
+        browser.run("downloadFile", SHARED_PORTAL, working.name(), working.password(), file.toString());
+        site.afterStory(
+                site.lab().openWithClientOf(site.host(), working, List.of("/root/terminal.rdp", "+auto-reconnect")));
+        typeInRdpClient(working, "kept=after; touch before", "before");
+        site.usher("host update h1 --max-sessions 1");
+        LabUser queued = site.newUser();
+        browser.run("joinQueue", SHARED_PORTAL, queued.name(), queued.password());
+        LabServer holder = machines.promoteHolder();
+        LabUser arriving = site.newUser();
+        Path held = holdPasswordChecks(arriving);
+        browser.run("startSignIn", SHARED_PORTAL, arriving.name(), arriving.password());
+        await("the host checks the password").atMost(LIMIT).until(() -> Files.size(held) > 0);
+
+        machines.unplug(holder);
+        Files.delete(held);
+
+        browser.run("awaitSignIn");
+        typeInRdpClient(working, "touch $kept", "after");
+        machines.except(holder).get(0).type("usher host update h1 --max-sessions inherit --timeout 60s");
+        machines.plugIn(holder);
+        browser.run("awaitSeat");
+        machines.awaitHealthy();
+    }
+
+    /** Repeats a command until it has created a file, because keys are lost while the client has no connection. */
+    private void typeInRdpClient(LabUser user, String command, String file) {
+        await("the RDP client's terminal creates " + file)
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    site.lab().typeIntoWindow(command + "\r");
+                    return Files.exists(site.host().file("/home/" + user.name() + "/" + file));
+                });
+    }
+
+    /** Returns a file to which PAM adds a line for each check of the user, and whose removal it then waits for. */
+    private Path holdPasswordChecks(LabUser user) throws IOException {
+        Files.writeString(site.host().file("/etc/hold-check"), """
+                [ "$PAM_USER" = %s ] && [ -e /run/held ] || exit 0
+                echo >>/run/held
+                while [ -e /run/held ]; do sleep 0.1; done
+                """.formatted(user.name()));
+        site.host().type("echo 'auth optional pam_exec.so /bin/sh /etc/hold-check' >>/etc/pam.d/common-auth");
+        site.afterStory(() -> site.host().type("sed -i /hold-check/d /etc/pam.d/common-auth"));
+        return Files.createFile(site.host().file("/run/held"));
+    }
+
+    @Test
     void aUserKeepsTypingThroughAnUpgradeAndACrashedGateway() throws IOException {
         TrustingBrowser browser = new TrustingBrowser(site, VIRTUAL_IP);
         openEditor(browser, SHARED_PORTAL);

@@ -50,6 +50,19 @@ class VirtualIpStories {
     }
 
     @Test
+    void aNewSiteRefusesAnAddressThatIsTakenOrOutsideTheSubnet() {
+        machines.holder();
+        String files = site.host().type("ls /etc/usher");
+
+        assertThatThrownBy(() -> site.host().type("usher site create other --virtual-ip " + VIRTUAL_IP))
+                .hasMessageContaining("a machine already answers there");
+        assertThatThrownBy(() -> site.host().type("usher site create other --virtual-ip 10.98.0.100"))
+                .hasMessageContaining("not a host address in the subnets of this machine");
+
+        assertThat(site.host().type("ls /etc/usher")).isEqualTo(files);
+    }
+
+    @Test
     void severalHoldersAreReportedWhileTheNetworkDropsVrrp() {
         site.brokers().forEach(machine -> site.lab().setPort(machine, "type bridge_slave mcast_flood off"));
         machines.awaitStatus(status -> status.contains("is held by several gateways"));
