@@ -51,6 +51,7 @@ public sealed interface Command
                 RecordLead,
                 RecordSignInFailures,
                 RecordLogon,
+                ReportLogon,
                 RecordShadow,
                 RedeemJoinToken,
                 RedeemTicket,

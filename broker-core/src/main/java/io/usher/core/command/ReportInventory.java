@@ -1,12 +1,15 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.InventoryEntry;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The full list of a host's sessions: missing sessions end, unknown ones are adopted.
@@ -15,6 +18,7 @@ import java.util.List;
  * @param ordersDone position up to which the agent has executed its orders
  * @param entries every session on the host, at most {@value #MAX_ENTRIES}, each key once
  * @param reports results of actions that the agent tried, at most {@value #MAX_ENTRIES}, each action once
+ * @param health empty if the agent checks nothing
  */
 public record ReportInventory(
         HostId host,
@@ -22,7 +26,8 @@ public record ReportInventory(
         long epoch,
         LogPosition ordersDone,
         List<InventoryEntry> entries,
-        List<ActionReport> reports)
+        List<ActionReport> reports,
+        @AddedLater(level = 5) Optional<HealthReport> health)
         implements Command {
 
     /** Maximum sessions that one host may report. */
@@ -50,6 +55,17 @@ public record ReportInventory(
         }
     }
 
+    /** An inventory without health. */
+    public ReportInventory(
+            HostId host,
+            HostIncarnation incarnation,
+            long epoch,
+            LogPosition ordersDone,
+            List<InventoryEntry> entries,
+            List<ActionReport> reports) {
+        this(host, incarnation, epoch, ordersDone, entries, reports, Optional.empty());
+    }
+
     /** An inventory without results of actions. */
     public ReportInventory(
             HostId host,
@@ -57,16 +73,24 @@ public record ReportInventory(
             long epoch,
             LogPosition ordersDone,
             List<InventoryEntry> entries) {
-        this(host, incarnation, epoch, ordersDone, entries, List.of());
+        this(host, incarnation, epoch, ordersDone, entries, List.of(), Optional.empty());
     }
 
     /** The same inventory with other entries. */
     public ReportInventory with(List<InventoryEntry> newEntries) {
-        return new ReportInventory(host, incarnation, epoch, ordersDone, newEntries, reports);
+        return new ReportInventory(host, incarnation, epoch, ordersDone, newEntries, reports, health);
+    }
+
+    /** The same inventory with the health of its host. */
+    public ReportInventory with(HealthReport report) {
+        return new ReportInventory(host, incarnation, epoch, ordersDone, entries, reports, Optional.of(report));
     }
 
     @Override
     public FeatureLevel needs() {
+        if (health.isPresent()) {
+            return FeatureLevel.HEALTH;
+        }
         return entries.stream().anyMatch(InventoryEntry::hasHelperReport) ? FeatureLevel.LAUNCHES : FeatureLevel.FIRST;
     }
 

@@ -10,6 +10,9 @@ public record SetNotificationRule(NotificationRuleId id, NotificationCondition c
 
     @Override
     public FeatureLevel needs() {
+        if (condition.measure() == NotificationMeasure.UNHEALTHY_HOSTS) {
+            return FeatureLevel.HEALTH;
+        }
         if (condition.measure() == NotificationMeasure.FAILED_HOSTS) {
             return FeatureLevel.POWER;
         }

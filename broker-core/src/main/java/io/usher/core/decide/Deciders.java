@@ -11,6 +11,7 @@ import io.usher.core.decide.common.CommandTable.Handler;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.RenewalDecider;
 import io.usher.core.decide.factor.SecondFactorDecider;
+import io.usher.core.decide.health.HealthDecider;
 import io.usher.core.decide.power.PowerDecider;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
@@ -30,6 +31,7 @@ public final class Deciders {
             BrokerDecider.COMMANDS,
             FolderDecider.COMMANDS,
             GatewayDecider.COMMANDS,
+            HealthDecider.COMMANDS,
             HostDecider.COMMANDS,
             InventoryDecider.COMMANDS,
             JoinTokenDecider.COMMANDS,

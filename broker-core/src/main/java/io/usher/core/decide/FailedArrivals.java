@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Processes the failed arrivals that a host reports because its session host does not answer. The host names the
- * assignments by fence, and accepts their tickets no more: so the users are free to go elsewhere at once. The host is
- * ranked last. At feature level 1 such reports have no effect.
+ * assignments by fence, and accepts their tickets no more: so the users are free to go elsewhere at once. A host whose
+ * agent reports no health is ranked last. At feature level 1 such reports have no effect.
  */
 final class FailedArrivals {
 
@@ -60,9 +60,11 @@ final class FailedArrivals {
         if (named.isEmpty()) {
             return List.of();
         }
-        Host host = view.host(command.host()).orElseThrow().withEpoch(command.epoch());
-        LogonFailures failures = host.status().failures().plus(LogonFailures.DEMOTING, context.now());
-        events.add(new HostChanged(host.with(failures), HostChange.LOGONS_FAILED));
+        if (command.health().isEmpty()) {
+            Host host = view.host(command.host()).orElseThrow().withEpoch(command.epoch());
+            LogonFailures failures = host.status().failures().plus(LogonFailures.DEMOTING, context.now());
+            events.add(new HostChanged(host.with(failures), HostChange.LOGONS_FAILED));
+        }
         List<Session> over = named.stream()
                 .filter(session -> session.state() == SessionState.PENDING && session.isAwaited())
                 .filter(session -> !session.isLoggingOff() && session.equals(present.get(session.id())))

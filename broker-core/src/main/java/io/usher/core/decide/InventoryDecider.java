@@ -7,8 +7,10 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.decide.common.ChangedHosts;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.health.HealthDecider;
 import io.usher.core.decide.power.PowerChanges;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
@@ -98,6 +100,9 @@ final class InventoryDecider {
             changes.missing(missing, command.ordersDone(), events).ifPresent(left -> after.put(left.id(), left));
         }
         after.keySet().removeAll(new FailedArrivals(view, context).settle(command, after, events));
+        new HealthDecider(view, context)
+                .reported(ChangedHosts.after(host, events), command.health())
+                .ifPresent(events::add);
         Set<ActionId> settled = settle(command, events, after);
         List<Order> orders = Stream.concat(orders(after.values()), ownOrders(host, settled, after))
                 .sorted(BY_REQUEST)

@@ -3,8 +3,10 @@ package io.usher.core.decide;
 import io.usher.core.command.Answer.LeasesExpired;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.ExpireLeases;
+import io.usher.core.decide.common.ChangedHosts;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.health.HealthDecider;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.SessionChanged;
@@ -70,6 +72,11 @@ final class LeaseDecider {
             }
         }
         failures.forEach((id, count) -> events.add(failed(view.host(id).orElseThrow(), count)));
+        for (Host host : view.hostsWithExpiredHealth(context.now(), command.limit())) {
+            new HealthDecider(view, context)
+                    .expired(ChangedHosts.after(host, events))
+                    .ifPresent(events::add);
+        }
         List<Event> logOffs = logOffs(command.limit());
         events.addAll(logOffs);
         List<Action> late = view.dueActions(context.now(), command.limit());

@@ -185,7 +185,7 @@ public final class NotificationDecider {
             case SEATS -> usage.percent();
             case SESSIONS -> (int) usage.sessions();
             case LOST_HOSTS -> (int) usage.lostHosts();
-            case FAILED_HOSTS ->
+            case FAILED_HOSTS, UNHEALTHY_HOSTS ->
                 (int) condition.pool().map(view::hostsOf).orElseGet(view::hosts).stream()
                         .filter(condition.measure()::counts)
                         .count();

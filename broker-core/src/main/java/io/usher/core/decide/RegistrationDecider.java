@@ -93,7 +93,8 @@ final class RegistrationDecider {
     private Ruling renew(Host host, RegisterHost command) {
         boolean restarted = !host.registration().agentInstance().equals(command.agentInstance());
         Host known = restarted ? host.restarted(context.position()) : host;
-        HostStatus status = begun(host.status().idle());
+        HostStatus status = begun(host.status().idle())
+                .with(host.health().restarted(view.seats(host.id()).taken(), context.now()));
         return answer(
                 new PowerChanges(view, context.position(), context.now())
                         .registered(known.with(registration(command), status, context.position()), restarted),

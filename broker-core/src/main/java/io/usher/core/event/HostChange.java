@@ -21,5 +21,9 @@ public enum HostChange {
     /** A user arrived, or its failed logons were long ago. */
     LOGONS_RECOVERED,
     /** The power of its machine changed. */
-    POWER_CHANGED
+    POWER_CHANGED,
+    /** It became healthy, unhealthy or recovering, or its problems changed. */
+    HEALTH_CHANGED,
+    /** The outcome of a logon was recorded or forgotten, without a change of health. */
+    LOGON_HISTORY_CHANGED
 }

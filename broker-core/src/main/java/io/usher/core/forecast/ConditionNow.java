@@ -4,26 +4,26 @@ import io.usher.core.decide.NotificationDecider;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.state.BrokerView;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * The current state of a condition when its notification is sent, which may be later than its review.
  *
  * @param found value of the measure
- * @param lostHosts the first of the lost or failed hosts that the measure counts, in order of id
+ * @param hosts the first of the hosts that the measure counts, in order of id
  * @param gateways the first of the gateways that the measure counts, in order of name
  */
-public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> gateways) {
+public record ConditionNow(int found, List<Host> hosts, List<GatewayId> gateways) {
 
     /** More names would not be read. */
     public static final int MAX_NAMES = 20;
 
     public ConditionNow {
-        lostHosts = List.copyOf(lostHosts);
+        hosts = List.copyOf(hosts);
         gateways = List.copyOf(gateways);
     }
 
@@ -45,8 +45,7 @@ public record ConditionNow(int found, List<HostId> lostHosts, List<GatewayId> ga
                 found,
                 hosts.stream()
                         .filter(condition.measure()::counts)
-                        .map(Host::id)
-                        .sorted()
+                        .sorted(Comparator.comparing(Host::id))
                         .limit(MAX_NAMES)
                         .toList(),
                 List.of());

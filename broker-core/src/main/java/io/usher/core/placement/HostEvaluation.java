@@ -1,5 +1,6 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.health.HealthState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolSettings;
@@ -50,6 +51,10 @@ public final class HostEvaluation {
         if (ofPower != Verdict.ELIGIBLE) {
             return ofPower;
         }
+        if (!candidate.host().isHealthy()
+                && !(candidate.failsOpen() && candidate.host().health().isWorthTrying())) {
+            return Verdict.UNHEALTHY;
+        }
         if (candidate.taken() >= candidate.maxSessions()) {
             return Verdict.FULL;
         }
@@ -57,7 +62,15 @@ public final class HostEvaluation {
         if (limit > 0 && candidate.pending() >= limit) {
             return Verdict.LOGONS_PENDING;
         }
-        return candidate.host().status().failures().areDemoting() ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+        return isLastResort(candidate) ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+    }
+
+    private static boolean isLastResort(Candidate candidate) {
+        Host host = candidate.host();
+        return !host.isHealthy()
+                || (host.health().state() == HealthState.RECOVERING
+                        && candidate.taken() >= host.health().seatLimit())
+                || host.status().failures().areDemoting();
     }
 
     private static Verdict ofPower(Host host, PoolSettings settings) {

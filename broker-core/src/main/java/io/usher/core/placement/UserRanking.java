@@ -14,18 +14,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A ranking for one user: available hosts that cannot take a second session of that user are rejected. */
+/** A ranking for one user: available hosts that are not for that user are rejected. */
 public final class UserRanking implements Ranking {
 
     private final Ranking all;
+    private final Verdict verdict;
     private final SortedMap<HostId, Verdict> excluded = new TreeMap<>();
 
     /**
      * Wraps the ranking of a pool.
      *
-     * @param hosts that run only one session per user and have one of this user; may be of any pool
+     * @param hosts to reject with the verdict; may be of any pool
      */
-    public UserRanking(Ranking all, List<HostId> hosts) {
+    public UserRanking(Ranking all, List<HostId> hosts, Verdict verdict) {
+        this.verdict = verdict;
         this.all = all;
         hosts.stream()
                 .flatMap(host -> all.find(host).stream())
@@ -46,7 +48,7 @@ public final class UserRanking implements Ranking {
     @Override
     public List<CandidateVerdict> rejected(int limit) {
         return Stream.concat(
-                        all.rejected(limit).stream(), excluded.keySet().stream().map(UserRanking::hasSession))
+                        all.rejected(limit).stream(), excluded.keySet().stream().map(this::rejection))
                 .sorted(Comparator.comparing(CandidateVerdict::host))
                 .limit(limit)
                 .toList();
@@ -54,7 +56,7 @@ public final class UserRanking implements Ranking {
 
     @Override
     public Optional<CandidateVerdict> find(HostId host) {
-        return excluded.containsKey(host) ? Optional.of(hasSession(host)) : all.find(host);
+        return excluded.containsKey(host) ? Optional.of(rejection(host)) : all.find(host);
     }
 
     @Override
@@ -63,7 +65,7 @@ public final class UserRanking implements Ranking {
         all.counts().forEach(count -> hosts.put(count.verdict(), count.hosts()));
         for (Verdict former : excluded.values()) {
             hosts.merge(former, -1, Integer::sum);
-            hosts.merge(Verdict.HAS_SESSION, 1, Integer::sum);
+            hosts.merge(verdict, 1, Integer::sum);
         }
         return hosts.entrySet().stream()
                 .filter(count -> count.getValue() > 0)
@@ -78,7 +80,7 @@ public final class UserRanking implements Ranking {
                 .toList();
     }
 
-    private static CandidateVerdict hasSession(HostId host) {
-        return new CandidateVerdict(host, Verdict.HAS_SESSION, 0, ScoreTerms.NONE);
+    private CandidateVerdict rejection(HostId host) {
+        return new CandidateVerdict(host, verdict, 0, ScoreTerms.NONE);
     }
 }

@@ -32,6 +32,7 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignIn;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Decision;
 import io.usher.core.placement.Ranking;
 import io.usher.core.state.answer.RememberedAnswer;
@@ -211,11 +212,29 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return Stream.of(
                         stored().sessions.nextDeadline(),
                         stored().hosts.nextForgetting(),
+                        stored().hosts.health().nextDeadline(),
                         stored().logOffs.next(),
                         stored().actions.nextDeadline(),
                         stored().bindings.nextRemoval())
                 .flatMap(Optional::stream)
                 .min(LogTime::compareTo);
+    }
+
+    /** Hosts whose health has a deadline that has come, in order of time and id. */
+    default List<Host> hostsWithExpiredHealth(LogTime time, int limit) {
+        return stored().hosts.health().due(time, limit).stream()
+                .map(id -> host(id).orElseThrow())
+                .toList();
+    }
+
+    /** The hosts on which a logon of the user has failed lately, in order of id. */
+    default List<HostId> hostsAvoidedBy(UserName user) {
+        return stored().hosts.health().avoidedBy(user, names());
+    }
+
+    /** See {@link PoolHealth#failsOpen}. */
+    default boolean failsOpen(Pool pool) {
+        return stored().hosts.health().of(pool.id()).failsOpen(pool.settings());
     }
 
     /** Hosts whose failed logons are to be forgotten at the given time, in order of time and id. */

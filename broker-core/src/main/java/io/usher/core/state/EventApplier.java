@@ -269,10 +269,10 @@ final class EventApplier implements EventHandler {
     @Override
     public void handle(HostRemoved event) {
         state.hosts.find(event.host()).ifPresent(host -> {
-            state.rankings.hostRemoved(host);
             state.usage.add(host.pool(), 0, -seatsOf(host));
+            state.hosts.remove(host.id());
+            state.rankings.hostRemoved(host);
         });
-        state.hosts.remove(event.host());
     }
 
     @Override

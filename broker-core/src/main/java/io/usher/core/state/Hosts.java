@@ -5,6 +5,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.table.DeadlineIndex;
+import io.usher.core.state.table.HealthIndex;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,12 @@ final class Hosts {
     private final SortedMap<PoolId, SortedMap<HostId, Host>> byPool = new TreeMap<>();
     // Times at which the failed logons of hosts are forgotten.
     private final DeadlineIndex<LogTime, HostId> failing = new DeadlineIndex<>();
+
+    private final HealthIndex health = new HealthIndex();
+
+    HealthIndex health() {
+        return health;
+    }
 
     Optional<LogTime> nextForgetting() {
         return failing.next();
@@ -55,9 +62,9 @@ final class Hosts {
 
     /** Writes a host. */
     void put(Host host) {
-        HostSeats row = rows.computeIfAbsent(host.id(), id -> new HostSeats(host));
-        unindex(row.host());
-        row.put(host);
+        find(host.id()).ifPresent(this::unindex);
+        rows.computeIfAbsent(host.id(), id -> new HostSeats(host)).put(host);
+        health.add(host);
         inOrder.put(host.id(), host);
         if (host.status().failures().failedLogons() > 0) {
             failing.add(host.status().failures().forgotten(), host.id());
@@ -84,6 +91,7 @@ final class Hosts {
     }
 
     private void unindex(Host host) {
+        health.remove(host);
         failing.remove(host.status().failures().forgotten(), host.id());
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.core.state;
 
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.health.PoolHealth;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
@@ -50,6 +51,7 @@ final class PoolRanking implements Ranking {
     private List<VerdictCount> latestCounts = List.of();
     private HostPolicy latestOwn = HostPolicy.INHERITED;
     private EffectiveHostPolicy latestInEffect;
+    private boolean failsOpen;
 
     /**
      * Begins without hosts.
@@ -72,6 +74,14 @@ final class PoolRanking implements Ranking {
         this.latestInEffect = EffectiveHostPolicy.of(latestOwn, pool.settings().hosts(), siteHosts);
     }
 
+    /** Returns whether the pool begins or ceases to fail open, so that its unhealthy hosts have to be updated. */
+    boolean follow(PoolHealth health) {
+        boolean before = failsOpen;
+        failsOpen = health.failsOpen(pool.settings());
+        narrowed.values().forEach(narrow -> narrow.failsOpen = failsOpen);
+        return failsOpen != before;
+    }
+
     /** The host or its seats changed. */
     void update(Host host, SeatCount seats) {
         if (!narrowed.isEmpty()) {
@@ -89,7 +99,8 @@ final class PoolRanking implements Ranking {
                 seats.logons(level),
                 seats.inFlight(),
                 seatCost,
-                bound);
+                bound,
+                failsOpen);
         CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings());
         Optional<Place> place = placeOf(host.id());
         if (place.isPresent() && place.get().standing().verdict() == standing.verdict()) {
@@ -147,6 +158,7 @@ final class PoolRanking implements Ranking {
             return known;
         }
         PoolRanking narrow = new PoolRanking(pool, siteHosts, level, bindings, wanted);
+        narrow.failsOpen = failsOpen;
         fill.accept(narrow);
         narrowed.put(wanted, narrow);
         if (narrowed.size() > Limits.NARROWED_RANKINGS) {

@@ -51,6 +51,7 @@ final class Rankings {
     /** Changed settings, of the pool or of the site, change the scores of all hosts. */
     void poolChanged(Pool pool, HostPolicy siteHosts, FeatureLevel level) {
         PoolRanking ranking = new PoolRanking(pool, siteHosts, level, bindings);
+        ranking.follow(hosts.health().of(pool.id()));
         hosts.of(pool.id()).forEach(host -> ranking.update(host, sessions.seats(host.id())));
         byPool.put(pool.id(), ranking);
     }
@@ -60,6 +61,17 @@ final class Rankings {
     }
 
     void hostChanged(Host host) {
+        rank(host);
+        followHealth(host.pool());
+    }
+
+    private void followHealth(PoolId pool) {
+        if (existing(pool).follow(hosts.health().of(pool))) {
+            hosts.of(pool).stream().filter(host -> !host.isHealthy()).forEach(this::rank);
+        }
+    }
+
+    private void rank(Host host) {
         existing(host.pool()).update(host, sessions.seats(host.id()));
     }
 
@@ -74,13 +86,15 @@ final class Rankings {
     /** To be called when all events of a command are written, before a ranking is read. */
     void settle() {
         if (!unsettled.isEmpty()) {
-            unsettled.forEach(host -> hosts.find(host).ifPresent(this::hostChanged));
+            unsettled.forEach(host -> hosts.find(host).ifPresent(this::rank));
             unsettled.clear();
         }
     }
 
+    /** To be called once the table of hosts no longer has it. */
     void hostRemoved(Host host) {
         existing(host.pool()).remove(host.id());
+        followHealth(host.pool());
     }
 
     private PoolRanking existing(PoolId pool) {

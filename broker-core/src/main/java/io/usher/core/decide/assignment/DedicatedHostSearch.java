@@ -87,7 +87,9 @@ final class DedicatedHostSearch {
                         seats.logons(view.featureLevel()),
                         seats.inFlight(),
                         SeatCost.UNKNOWN,
-                        false),
+                        false,
+                        // Its owner has no other host.
+                        true),
                 view.pool(host.pool()).orElseThrow().settings());
         if (verdict.isPlaceable() && new SingleSessionHosts(view, wish.user()).contains(host.id())) {
             return Verdict.HAS_SESSION;

@@ -141,7 +141,11 @@ final class NewSession {
                         view,
                         pools,
                         limits,
-                        new PoolSearch.Asker(placeOf(command), labelSets(command, resource), hosts)));
+                        new PoolSearch.Asker(
+                                placeOf(command),
+                                labelSets(command, resource),
+                                hosts,
+                                view.hostsAvoidedBy(command.user()))));
     }
 
     /** Labels that the host should carry; empty for any host, as for most resources. */

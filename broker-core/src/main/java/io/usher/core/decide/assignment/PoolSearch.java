@@ -15,6 +15,8 @@ import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Placement;
+import io.usher.core.placement.Ranking;
+import io.usher.core.placement.UserRanking;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,8 +53,16 @@ record PoolSearch(
      * @param place of a waiting user; users before it are not overtaken
      * @param labelSets labels that the host should carry, the best first and the required ones last; empty for any host
      * @param hosts that cannot take another session of the user
+     * @param avoided hosts that the user gets only if no other has a seat
      */
-    record Asker(Optional<QueueEntry> place, List<List<Label>> labelSets, SingleSessionHosts hosts) {}
+    record Asker(
+            Optional<QueueEntry> place, List<List<Label>> labelSets, SingleSessionHosts hosts, List<HostId> avoided) {
+
+        Ranking ranking(PoolId pool, List<Label> labels) {
+            Ranking possible = hosts.ranking(pool, labels);
+            return avoided.isEmpty() ? possible : new UserRanking(possible, avoided, Verdict.FAILED_FOR_USER);
+        }
+    }
 
     /**
      * Searches. A host with failing logons comes after those of all pools; at feature level 1 only after those of its
@@ -62,6 +72,14 @@ record PoolSearch(
      * @param limits for the user who asks
      */
     static PoolSearch through(BrokerView view, List<PoolId> pools, UsageLimits limits, Asker asker) {
+        PoolSearch first = demotedLast(view, pools, limits, asker);
+        return first.chosen().isPresent() || asker.avoided().isEmpty()
+                ? first
+                : demotedLast(
+                        view, pools, limits, new Asker(asker.place(), asker.labelSets(), asker.hosts(), List.of()));
+    }
+
+    private static PoolSearch demotedLast(BrokerView view, List<PoolId> pools, UsageLimits limits, Asker asker) {
         if (pools.size() > 1 && view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)) {
             PoolSearch sound = search(view, pools, limits, asker, true);
             boolean isAnyFailing = sound.counts().stream().anyMatch(count -> count.verdict() == Verdict.DEMOTED);
@@ -118,7 +136,7 @@ record PoolSearch(
             if (pools.size() > 1) {
                 searched.add(finding(pool, placement.counts()));
             }
-            chosen = placement.chosen().filter(host -> !isFailingLeftOut || !isFailing(view, host));
+            chosen = placement.chosen().filter(host -> !isFailingLeftOut || !isLastResort(placement));
         }
         return new PoolSearch(
                 chosen.map(host -> view.host(host).orElseThrow()),
@@ -131,8 +149,8 @@ record PoolSearch(
                 labels);
     }
 
-    private static boolean isFailing(BrokerView view, HostId host) {
-        return view.host(host).orElseThrow().status().failures().areDemoting();
+    private static boolean isLastResort(Placement placement) {
+        return placement.candidates().get(0).verdict() == Verdict.DEMOTED;
     }
 
     /** The reason, if any, that excludes all hosts of the pool regardless of their state. */
@@ -162,7 +180,7 @@ record PoolSearch(
 
     private static Optional<List<Label>> firstMet(PoolId pool, Asker asker, Predicate<Verdict> isGood) {
         return asker.labelSets().stream()
-                .filter(wish -> asker.hosts().ranking(pool, wish).best(1).stream()
+                .filter(wish -> asker.ranking(pool, wish).best(1).stream()
                         .map(CandidateVerdict::verdict)
                         .anyMatch(isGood))
                 .findFirst();
@@ -170,7 +188,7 @@ record PoolSearch(
 
     private static Placement place(BrokerView view, Pool pool, List<Label> labels, Asker asker) {
         Placement placement =
-                Placement.search(pool.settings(), asker.hosts().ranking(pool.id(), labels), view.cursor(pool.id()));
+                Placement.search(pool.settings(), asker.ranking(pool.id(), labels), view.cursor(pool.id()));
         return asker.labelSets().isEmpty()
                 ? placement
                 : new Placement(placement.chosen(), placement.candidates(), counts(view, pool.id(), asker));
@@ -186,7 +204,7 @@ record PoolSearch(
     private static List<VerdictCount> counts(BrokerView view, PoolId pool, Asker asker) {
         List<Label> required = asker.labelSets().get(asker.labelSets().size() - 1);
         List<VerdictCount> counts =
-                new ArrayList<>(asker.hosts().ranking(pool, required).counts());
+                new ArrayList<>(asker.ranking(pool, required).counts());
         int suitable = counts.stream().mapToInt(VerdictCount::hosts).sum();
         counts.add(new VerdictCount(Verdict.UNSUITABLE, view.hostsOf(pool).size() - suitable));
         counts.sort(Comparator.comparing(VerdictCount::verdict));

@@ -10,6 +10,7 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.model.session.Verdict;
 import io.usher.core.model.session.Wish;
 import io.usher.core.placement.Ranking;
 import io.usher.core.placement.UserRanking;
@@ -48,7 +49,7 @@ final class SingleSessionHosts {
         Ranking all = view.ranking(pool, labels);
         return sessions.isEmpty()
                 ? all
-                : new UserRanking(all, sessions.stream().map(Session::host).toList());
+                : new UserRanking(all, sessions.stream().map(Session::host).toList(), Verdict.HAS_SESSION);
     }
 
     /** The session that the user gets when a new one is impossible: one that runs the resource, else the oldest. */

@@ -2,6 +2,8 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.health.HealthState;
+import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
@@ -98,6 +100,11 @@ public record Host(
         return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom, power);
     }
 
+    /** Health does not change the etag. */
+    public Host with(HostHealth health) {
+        return withStatus(status.with(health));
+    }
+
     /** Power does not change the etag. */
     public Host with(HostPower newPower) {
         return new Host(id, pool, settings, registration, status, changed, closedFrom, Optional.of(newPower));
@@ -126,9 +133,20 @@ public record Host(
         return !isUp() && powerState() == PowerState.ON;
     }
 
+    /** As last known, also while the host is lost or off. */
+    public HostHealth health() {
+        return status.health().orElse(HostHealth.INITIAL);
+    }
+
+    /** Whether no problem keeps new sessions from it; true for a recovering host. */
+    public boolean isHealthy() {
+        return health().state() != HealthState.UNHEALTHY;
+    }
+
     /** Whether it is up and admits new sessions. */
     public boolean isOpen() {
         return isReady()
+                && isHealthy()
                 && settings.logonControl() == LogonControl.ENABLED
                 && !status.load().draining();
     }

@@ -27,6 +27,9 @@ public record InventoryEntry(
         @AddedLater(level = 4) Optional<OpenResources> openResources,
         @AddedLater(level = 4) Optional<FailedLaunch> failedLaunch) {
 
+    /** How agents begin the key of a user who was admitted and has no desktop yet. */
+    public static final String ARRIVING_KEY = "arriving-";
+
     public InventoryEntry {
         Identifier.requireText("host's key of a session", key, SessionStatus.MAX_HOST_KEY);
     }

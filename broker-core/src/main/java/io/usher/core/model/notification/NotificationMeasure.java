@@ -23,12 +23,19 @@ public enum NotificationMeasure {
     /** Running gateways with a certificate that is about to expire. */
     EXPIRING_GATEWAYS,
     /** Hosts whose machine failed to start, stop or reset. */
-    FAILED_HOSTS;
+    FAILED_HOSTS,
+    /** Running hosts on which logons fail. */
+    UNHEALTHY_HOSTS;
 
     /** Whether this measure counts the host. */
     public boolean counts(Host host) {
         return (this == LOST_HOSTS && host.isLost())
-                || (this == FAILED_HOSTS && host.powerState() == PowerState.FAILED);
+                || (this == FAILED_HOSTS && host.powerState() == PowerState.FAILED)
+                || (this == UNHEALTHY_HOSTS && host.isReady() && host.health().needsAttention());
+    }
+
+    public boolean countsHosts() {
+        return this == LOST_HOSTS || this == FAILED_HOSTS || this == UNHEALTHY_HOSTS;
     }
 
     public boolean countsGateways() {

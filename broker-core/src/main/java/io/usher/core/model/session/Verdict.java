@@ -4,7 +4,7 @@ package io.usher.core.model.session;
 public enum Verdict {
     /** The host may take the session. */
     ELIGIBLE,
-    /** The host may take the session, but is ranked last: its logons have failed. */
+    /** The host may take the session, but is ranked last: its logons have failed, or it is not yet healthy. */
     DEMOTED,
     /** Its agent is silent. */
     LOST,
@@ -41,7 +41,11 @@ public enum Verdict {
     /** Its machine failed to start, stop or reset. */
     POWER_FAILED,
     /** Its pool resets hosts after log-off, and it was not reset since its last use. */
-    NOT_RESET;
+    NOT_RESET,
+    /** A check fails on it, or it is ejected for failed logons. */
+    UNHEALTHY,
+    /** A logon of this user has failed there lately, and another host has a seat. */
+    FAILED_FOR_USER;
 
     /** Whether the host may take the session. */
     public boolean isPlaceable() {

@@ -1,5 +1,7 @@
 package io.usher.node.agent;
 
+import static io.usher.core.model.host.InventoryEntry.ARRIVING_KEY;
+
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.SessionId;
@@ -26,7 +28,6 @@ import java.util.concurrent.CompletionStage;
  * gone. Used by the loop alone.
  */
 final class Presence {
-    private static final String ARRIVING_KEY = "arriving-";
     /** A desktop whose user has left before it was ready appears within this time, or hardly ever. */
     private static final Duration LATE_DESKTOP = Duration.ofSeconds(5);
 

@@ -13,6 +13,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.gateway.GatewayWarnings;
 import io.usher.node.api.gateway.SharedAddressStatus;
+import io.usher.node.api.health.HealthWarnings;
 import io.usher.node.api.mapping.ReplicaStatusMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.membership.BrokerFacts;
@@ -213,7 +214,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .filter(broker -> !broker.settings().enabled())
                             .map(broker -> broker.id().value())
                             .toList(),
-                    Stream.concat(GatewayWarnings.of(view).stream(), SecurityWarnings.of(view).stream())
+                    Stream.of(HealthWarnings.of(view), GatewayWarnings.of(view), SecurityWarnings.of(view))
+                            .flatMap(List::stream)
                             .toList(),
                     PowerWarnings.of(view),
                     SharedAddressStatus.of(view));

@@ -119,10 +119,11 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Pow
     }
 
     private static int trouble(Host host) {
-        if (host.isLost() || host.powerState() == PowerState.FAILED) {
+        if (host.isLost() || host.powerState() == PowerState.FAILED || (host.isReady() && !host.isHealthy())) {
             return 3;
         }
-        if (host.status().failures().failedLogons() > 0) {
+        if (host.status().failures().failedLogons() > 0
+                || !host.health().logons().failedUsers().isEmpty()) {
             return 2;
         }
         return isClosed(host) ? 1 : 0;

@@ -18,6 +18,7 @@ import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
 import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.HostAccountRechecks;
+import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.agent.LogonGrpc;
 import io.usher.node.api.agent.ShadowGrpc;
@@ -167,6 +168,7 @@ final class BrokerServices {
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, parts, threads),
                 logons(calls, notices, door),
+                new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);

@@ -49,6 +49,7 @@ public final class BrokerMetrics implements MultiCollector {
     private record Counts(
             boolean isDisabled,
             List<PoolLevel> pools,
+            HostMetrics hosts,
             int queuePlaces,
             int pendingActions,
             long answersDroppedEarly,
@@ -59,6 +60,7 @@ public final class BrokerMetrics implements MultiCollector {
                             .filter(broker -> !broker.settings().enabled())
                             .isPresent(),
                     PoolLevel.of(view),
+                    HostMetrics.of(view),
                     view.queueEntries().size(),
                     view.pendingActions(),
                     view.answersDroppedEarly(),
@@ -102,6 +104,7 @@ public final class BrokerMetrics implements MultiCollector {
                 .value();
         addPools(gauges, counts.pools());
         addPower(gauges, counts.pools());
+        counts.hosts().addTo(gauges);
         addClocks(gauges);
         return gauges.add(
                         "usher_disabled", "1 while this broker is disabled and serves no clients.", counts.isDisabled())

@@ -1,6 +1,5 @@
 package io.usher.node.notice;
 
-import io.usher.node.api.mapping.NotificationMessages;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

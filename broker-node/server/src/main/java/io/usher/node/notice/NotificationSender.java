@@ -7,8 +7,7 @@ import io.usher.core.model.RequestId;
 import io.usher.core.model.notification.Notification;
 import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.mapping.NotificationMessages;
-import io.usher.node.api.mapping.NotificationMessages.Message;
+import io.usher.node.notice.NotificationMessages.Message;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
@@ -148,7 +147,7 @@ public final class NotificationSender {
 
     private static Duration firstPause(Notification notification) {
         NotificationMeasure measure = notification.condition().measure();
-        boolean mayGrow = (measure == NotificationMeasure.LOST_HOSTS || measure == NotificationMeasure.FAILED_HOSTS)
+        boolean mayGrow = measure.countsHosts()
                 && !notification.isResolution()
                 && notification.delivery().attempts() == 0;
         return mayGrow ? SETTLING : Duration.ZERO;

@@ -14,7 +14,10 @@ import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Table;
 import io.usher.node.config.Address;
 import io.usher.node.nla.WindowsDomain;
+import io.usher.proto.v1.CheckHostRequest;
 import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.HostCheckResult.Step;
+import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,15 +28,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Finds out why an agentless host cannot be used. */
+/** Finds out why a host cannot be used. */
 @Command(
         name = "check",
         description = {
-            "Check the connection from this machine to an agentless host.",
-            "Goes through DNS, TCP, negotiation, TLS and NLA, and exits with 8 at the first step that fails. Run it"
+            "Check whether logons work on a host. Exits with 8 if a step fails.",
+            "An agent runs its health checks, and shows versions and whether sound, files and screen sharing work.",
+            "For an agentless host, this machine goes through DNS, TCP, negotiation, TLS and NLA. Run it"
                     + " on a gateway's machine to see what the gateway sees."
         },
-        footer = {"  usher host check win1", "  usher host check win1 --user vera --domain corp.example"})
+        footer = {
+            "  usher host check h1",
+            "  usher host check win1",
+            "  usher host check win1 --user vera --domain corp.example"
+        })
 final class HostCheckCommand extends ReadCommand {
 
     private static final int MAX_PASSWORD_LENGTH = 255;
@@ -72,15 +80,43 @@ final class HostCheckCommand extends ReadCommand {
                 .getHost()
                 .getAgentlessAddress();
         if (address.isEmpty()) {
-            throw usage(name + " has an agent, which admits no connection without a ticket; use 'usher host get'");
+            return checkByAgent(broker, printer);
         }
         List<Finding> findings = new HostCheck(
                         Address.parse(address), user.map(typed -> new HostCheck.User(typed, password(typed), windows)))
                 .run();
-        print(findings, printer);
+        print(findings.stream().map(HostCheckCommand::step).toList(), printer);
         Finding last = findings.get(findings.size() - 1);
         last.advice().ifPresent(advice -> printNote(last.step().title() + " failed for " + address + "; " + advice));
         return last.advice().isEmpty() ? ExitCode.DONE : ExitCode.NO;
+    }
+
+    private ExitCode checkByAgent(BrokerClient broker, Printer printer) {
+        if (user.isPresent()) {
+            throw usage(name + " has an agent; --user applies only to agentless hosts");
+        }
+        List<Step> steps = broker.call(
+                        HostHealthServiceGrpc.getCheckHostMethod(),
+                        CheckHostRequest.newBuilder().setName(name).build())
+                .getResult()
+                .getStepsList();
+        print(steps, printer);
+        steps.stream()
+                .filter(step -> !step.getRemedy().isEmpty())
+                .forEach(step -> printNote(
+                        Cell.of(step.getName() + ": " + step.getRemedy()).text()));
+        return steps.stream().anyMatch(step -> step.getResult() == Step.Result.RESULT_FAILED)
+                ? ExitCode.NO
+                : ExitCode.DONE;
+    }
+
+    private static Step step(Finding finding) {
+        return Step.newBuilder()
+                .setName(finding.step().title())
+                .setResult(finding.advice().isEmpty() ? Step.Result.RESULT_OK : Step.Result.RESULT_FAILED)
+                .setDetail(finding.detail())
+                .setRemedy(finding.advice().orElse(""))
+                .build();
     }
 
     private WindowsDomain windowsDomain() {
@@ -121,33 +157,37 @@ final class HostCheckCommand extends ReadCommand {
         }
     }
 
-    private void print(List<Finding> findings, Printer printer) {
+    private void print(List<Step> steps, Printer printer) {
         if (printer.isForPrograms()) {
             printer.message(Structs.of(
                     "host",
                     Values.of(name),
                     "steps",
-                    Values.of(findings.stream()
-                            .map(finding -> Values.of(fields(finding)))
-                            .toList())));
+                    Values.of(
+                            steps.stream().map(step -> Values.of(fields(step))).toList())));
         } else if (printer.isForNames()) {
             printer.line(name);
         } else {
             Table table = printer.table("STEP", "RESULT", "DETAIL");
-            findings.forEach(finding -> table.add(List.of(
-                    Cell.of(finding.step().title()),
-                    finding.advice().isEmpty() ? new Cell("ok", Cell.Tone.GOOD) : new Cell("FAILED", Cell.Tone.BAD),
-                    Cell.of(finding.detail()))));
+            steps.forEach(step -> table.add(List.of(Cell.of(step.getName()), result(step), Cell.of(step.getDetail()))));
             printer.print(table);
         }
     }
 
-    private static Struct fields(Finding finding) {
+    private static Cell result(Step step) {
+        return switch (step.getResult()) {
+            case RESULT_OK -> new Cell("ok", Cell.Tone.GOOD);
+            case RESULT_FAILED -> new Cell("FAILED", Cell.Tone.BAD);
+            default -> new Cell("warning", Cell.Tone.ATTENTION);
+        };
+    }
+
+    private static Struct fields(Step step) {
         return Struct.newBuilder()
-                .putFields("step", Values.of(finding.step().title()))
-                .putFields("ok", Values.of(finding.advice().isEmpty()))
-                .putFields("detail", Values.of(finding.detail()))
-                .putFields("advice", Values.of(finding.advice().orElse("")))
+                .putFields("step", Values.of(step.getName()))
+                .putFields("ok", Values.of(step.getResult() == Step.Result.RESULT_OK))
+                .putFields("detail", Values.of(step.getDetail()))
+                .putFields("advice", Values.of(step.getRemedy()))
                 .build();
     }
 

@@ -15,6 +15,7 @@ import io.usher.node.cli.option.RouteOptions;
 import io.usher.node.cli.option.TimeoutOptions;
 import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
+import io.usher.node.cli.output.HealthText;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.SettingsText;
 import io.usher.node.cli.output.table.HostTable;
@@ -65,7 +66,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class HostCommand extends CommandGroup {
 
-    private static void printHelperHint(Host host, Printer printer) {
+    private static void printHints(Host host, Printer printer) {
+        HealthText.printProblems(List.of(host), printer);
         HostTable.helperHint(host).filter(hint -> printer.isForPeople()).ifPresent(hint -> {
             printer.line("");
             printer.line(hint);
@@ -116,6 +118,7 @@ public final class HostCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .build());
             printer.list(response, response.getHostsList(), HostTable.at(now()));
+            HealthText.printProblems(response.getHostsList(), printer);
             if (response.getHostsCount() == 0 && state.isEmpty() && power.isEmpty() && printer.isForPeople()) {
                 printNote("No hosts are registered"
                         + pool.map(name -> " in " + name).orElse("")
@@ -140,7 +143,7 @@ public final class HostCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .build());
             printer.one(response, response.getHost(), HostTable.at(now()));
-            printHelperHint(response.getHost(), printer);
+            printHints(response.getHost(), printer);
             return ExitCode.DONE;
         }
     }
@@ -166,7 +169,7 @@ public final class HostCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .build());
             printer.one(response, response.getHost(), HostTable.at(now()));
-            printHelperHint(response.getHost(), printer);
+            printHints(response.getHost(), printer);
             if (printer.isForPeople()) {
                 printer.line("");
                 printer.print(SettingsText.table(response, printer));

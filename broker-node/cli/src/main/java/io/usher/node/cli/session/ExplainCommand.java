@@ -9,23 +9,27 @@ import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.option.UserConverter;
 import io.usher.node.cli.output.Cell;
+import io.usher.node.cli.output.HealthText;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.DecisionText;
 import io.usher.node.cli.output.table.SessionTable;
 import io.usher.proto.v1.Decision;
+import io.usher.proto.v1.Decision.Verdict;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.ExplainDecisionRequest;
 import io.usher.proto.v1.ExplainDecisionResponse;
 import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListDecisionsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,6 +47,7 @@ import picocli.CommandLine.Parameters;
         footer = {"  usher explain s-41-0", "  usher explain 4711-0", "  usher explain --user alice"})
 public final class ExplainCommand extends ReadCommand {
     private static final int PAGE = 1000;
+    private static final Set<Verdict> OF_HEALTH = Set.of(Verdict.VERDICT_UNHEALTHY, Verdict.VERDICT_DEMOTED);
 
     /** What is to be explained. */
     static final class Subject {
@@ -97,6 +102,7 @@ public final class ExplainCommand extends ReadCommand {
         next(decision).ifPresent(advice -> printer.line("What to do: " + advice));
         printer.line("");
         DecisionText.print(decision, printer);
+        printProblems(broker, printer, decision);
         String host = decision.getChosenHost();
         if (!host.isEmpty() && isAgentless(broker, host)) {
             printer.line("");
@@ -119,19 +125,32 @@ public final class ExplainCommand extends ReadCommand {
                 });
     }
 
-    private boolean isAgentless(BrokerClient broker, String host) {
+    /** A decision keeps only verdicts, so the causes are the present ones. */
+    private void printProblems(BrokerClient broker, Printer printer, Decision decision) {
+        List<Host> hosts = decision.getCandidatesList().stream()
+                .filter(candidate -> OF_HEALTH.contains(candidate.getVerdict()))
+                .flatMap(candidate -> host(broker, candidate.getHost()).stream())
+                .toList();
+        HealthText.printProblems(hosts, printer);
+    }
+
+    private boolean isAgentless(BrokerClient broker, String name) {
+        return host(broker, name)
+                .filter(host -> !host.getAgentlessAddress().isEmpty())
+                .isPresent();
+    }
+
+    private Optional<Host> host(BrokerClient broker, String host) {
         GetHostRequest request = GetHostRequest.newBuilder()
                 .setName(host)
                 .setConsistency(consistency())
                 .build();
         try {
-            return !broker.call(HostServiceGrpc.getGetHostMethod(), request)
-                    .getHost()
-                    .getAgentlessAddress()
-                    .isEmpty();
+            return Optional.of(
+                    broker.call(HostServiceGrpc.getGetHostMethod(), request).getHost());
         } catch (CallFailedException e) {
             // The remark only accompanies an answer: the host may be removed, or hidden from this caller.
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -67,6 +67,7 @@ public final class NotificationCommand extends CommandGroup {
         private static final Set<Measure> OF_NOTHING = Set.of(
                 Measure.MEASURE_LOST_HOSTS,
                 Measure.MEASURE_FAILED_HOSTS,
+                Measure.MEASURE_UNHEALTHY_HOSTS,
                 Measure.MEASURE_STOPPED_SCHEDULES,
                 Measure.MEASURE_DOWN_GATEWAYS,
                 Measure.MEASURE_EXPIRING_GATEWAYS);

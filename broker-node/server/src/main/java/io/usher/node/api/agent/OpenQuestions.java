@@ -98,6 +98,8 @@ final class OpenQuestions {
             case CHECK_PASSWORD -> ask(question, registration.getChecksPasswords(), passwords);
             case CHECK_ACCOUNT -> ask(question, registration.getChecksAccounts(), passwords);
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
+            // Older agents that prepare logons refuse a question that they do not know.
+            case CHECK_HOST -> ask(question, registration.getPreparesLogons(), applications);
             case SHADOW ->
                 registration.getSharesScreens()
                         ? ask(question, true, shadows)

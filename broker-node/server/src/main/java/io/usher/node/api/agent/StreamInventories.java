@@ -11,6 +11,7 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.mapping.AgentMapping;
+import io.usher.node.api.mapping.HealthMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ConnectRequest;
 import java.util.Optional;
@@ -44,18 +45,18 @@ final class StreamInventories {
         latest = Optional.empty();
     }
 
-    /** Returns the core's answer, even a refusal. Reports of session helpers are dropped below their feature level. */
+    /** Returns the core's answer, even a refusal. Reports that the site's feature level lacks are dropped. */
     CompletionStage<Reply> take(Call call, ConnectRequest.Inventory message, HostId host, HostIncarnation incarnation) {
         ReportInventory plain = AgentMapping.toCommand(message, host, incarnation);
-        if (!HelperMessages.hasReports(message)) {
+        if (!HelperMessages.hasReports(message) && !message.hasHealth()) {
             return take(call, plain);
         }
-        return call.read(Freshness.STALE, BrokerView::featureLevel)
-                .thenCompose(level -> take(
-                        call,
-                        level.value().covers(FeatureLevel.LAUNCHES)
-                                ? HelperMessages.withReports(plain, message)
-                                : plain));
+        return call.read(Freshness.STALE, BrokerView::featureLevel).thenCompose(level -> {
+            ReportInventory inventory =
+                    level.value().covers(FeatureLevel.LAUNCHES) ? HelperMessages.withReports(plain, message) : plain;
+            boolean hasHealth = message.hasHealth() && level.value().covers(FeatureLevel.HEALTH);
+            return take(call, hasHealth ? inventory.with(HealthMapping.toReport(message.getHealth())) : inventory);
+        });
     }
 
     private CompletionStage<Reply> take(Call call, ReportInventory inventory) {

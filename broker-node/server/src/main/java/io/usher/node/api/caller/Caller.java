@@ -94,6 +94,11 @@ public record Caller(
         }
     }
 
+    /** Whether it is the user, or may ask for any user. */
+    public boolean mayActFor(UserName user, NameForm names) {
+        return asksForAnybody() || isUser(user, names);
+    }
+
     private boolean isUser(UserName user, NameForm names) {
         return names.user(NameForm.lowerCase(identity.user())).equals(names.user(user));
     }

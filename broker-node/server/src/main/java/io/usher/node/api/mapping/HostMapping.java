@@ -146,6 +146,12 @@ public final class HostMapping {
         host.power().map(PowerMapping::toProto).ifPresent(builder::setPower);
         policy.pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(policy.timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
+        host.status()
+                .health()
+                .filter(health -> host.isReady())
+                .map(HealthMapping::toProto)
+                .ifPresent(builder::setHealth);
+        builder.setFailedLogons(host.health().logons().failedUsers().size());
         LogonFailures failures = host.status().failures();
         if (failures.failedLogons() > 0) {
             builder.setFailedLogons(failures.failedLogons()).setFailuresExpireTime(Times.of(failures.forgotten()));

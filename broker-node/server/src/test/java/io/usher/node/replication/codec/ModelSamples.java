@@ -230,7 +230,8 @@ final class ModelSamples {
                     41,
                     new LogonFailures(4, new LogTime(1_700_000_000_456L)),
                     Optional.of(new Load(21, 1L << 30, 8L << 30, at(815, 6), READINGS, OptionalInt.of(0), 8, true)),
-                    Optional.of(new SettledLoad(3, 1_000_000, 640_000, List.of(new CounterLoad("disk", 9))))),
+                    Optional.of(new SettledLoad(3, 1_000_000, 640_000, List.of(new CounterLoad("disk", 9)))),
+                    Optional.of(HealthSamples.HEALTH)),
             at(813, 5),
             Optional.of(LogonControl.DRAIN_UNTIL_RESTART),
             Optional.empty());

@@ -67,6 +67,7 @@ final class SignInSamples {
     static final List<Command> COMMANDS = List.of(
             new CreateSignIn(SIGN_IN.tokenSha256(), SIGN_IN.claims()),
             new RecordLogon(new SessionId(ModelSamples.at(9, 1)), "cn:m1", true),
+            HealthSamples.LOGON,
             new RecordShadow(new SessionId(ModelSamples.at(9, 1)), "user:helga", true, ShadowOutcome.DECLINED),
             new DeleteSignIn(SIGN_IN.tokenSha256()),
             new UpdateSignIn(SIGN_IN.tokenSha256(), UpdateSignIn.Step.CONFIRM, GROUPS, "sealed"),

@@ -227,8 +227,10 @@ public final class DecisionText {
             case VERDICT_ELIGIBLE -> eligible(decision, candidate, best);
             case VERDICT_DEMOTED ->
                 candidate.getHost().equals(decision.getChosenHost())
-                        ? "chosen although its logons failed: no other host has a seat"
-                        : "last resort: its logons failed";
+                        ? "chosen as a last resort: no healthy host has a seat"
+                        : "last resort: it is unhealthy or recovering";
+            case VERDICT_UNHEALTHY -> "logons fail on it";
+            case VERDICT_FAILED_FOR_USER -> "a logon of this user has failed there";
             case VERDICT_LOST -> "not responding";
             case VERDICT_DISABLED -> "refuses all logons";
             case VERDICT_DRAINING -> "accepts reconnects only";

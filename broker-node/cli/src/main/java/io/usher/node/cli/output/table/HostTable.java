@@ -3,6 +3,7 @@ package io.usher.node.cli.output.table;
 import com.google.protobuf.Timestamp;
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
+import io.usher.node.cli.output.HealthText;
 import io.usher.node.cli.output.LabelText;
 import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.RouteText;
@@ -41,6 +42,7 @@ public final class HostTable {
                         Column.wide("PENDING", host -> counted(host, host.getPendingCount())),
                         Column.wide("IN-FLIGHT", host -> counted(host, host.getInFlightCount())),
                         Column.wide("FAILED-LOGONS", host -> Integer.toString(host.getFailedLogons())),
+                        Column.wide("LOGON-TIME", HealthText::logonTime),
                         Column.wide("OWN-WEIGHT", host -> host.getWeight() == 0 ? "" : "" + host.getWeight()),
                         Column.wide("OWN-MAX", host -> host.getMaxSessions() == 0 ? "" : "" + host.getMaxSessions()),
                         Column.wide("OWN-PENDING-LIMIT", HostTable::pendingLimit),
@@ -68,6 +70,9 @@ public final class HostTable {
     }
 
     private static Timestamp since(Host host) {
+        if (HealthText.isImpaired(host)) {
+            return host.getHealth().getStateTime();
+        }
         return PowerText.isNotOn(host) ? host.getPower().getStateTime() : host.getStateTime();
     }
 
@@ -76,11 +81,14 @@ public final class HostTable {
         return host.getState() == Host.State.STATE_OFF ? Load.getDefaultInstance() : host.getLoad();
     }
 
-    /** The state of its machine, or else of its agent if the machine is on. */
+    /** The state of its machine, or if that is on, its health or the state of its agent. */
     public static Cell state(Host host) {
         if (PowerText.isNotOn(host)) {
             Power.State power = host.getPower().getState();
             return new Cell(Wording.state(power), power == Power.State.STATE_FAILED ? Cell.Tone.BAD : Cell.Tone.NORMAL);
+        }
+        if (HealthText.isImpaired(host)) {
+            return HealthText.state(host.getHealth());
         }
         Cell.Tone tone = switch (host.getState()) {
             case STATE_UP -> Cell.Tone.GOOD;

@@ -1,4 +1,4 @@
-package io.usher.node.api.mapping;
+package io.usher.node.notice;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -8,10 +8,13 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.gateway.GatewayId;
-import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.notification.Notification;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
+import io.usher.node.api.health.HealthWarnings;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.api.mapping.NotificationMapping;
 import io.usher.proto.v1.Notification.Change;
 import io.usher.proto.v1.NotificationMessage;
 import java.time.Instant;
@@ -87,7 +90,14 @@ public final class NotificationMessages {
         boolean hasTurned = present.found() > condition.above() == notification.isResolution();
         return (notification.isResolution() ? "Resolved" : notification.rule()) + ": "
                 + state(condition.measure(), present.found(), where) + names(present)
-                + (hasTurned ? "; it was " + notification.found() + unit + " at " + second(notification.time()) : "");
+                + (hasTurned ? "; it was " + notification.found() + unit + " at " + second(notification.time()) : "")
+                + (condition.measure() == NotificationMeasure.UNHEALTHY_HOSTS ? causes(present.hosts()) : "");
+    }
+
+    private static String causes(List<Host> hosts) {
+        return HealthWarnings.byCause(hosts).stream()
+                .map(warning -> "; " + warning)
+                .collect(Collectors.joining());
     }
 
     private static String state(NotificationMeasure measure, int found, String where) {
@@ -96,6 +106,8 @@ public final class NotificationMessages {
             case SESSIONS -> where + " has " + counted(found, "session");
             case LOST_HOSTS -> counted(found, "host") + " of " + where + (found == 1 ? " is lost" : " are lost");
             case FAILED_HOSTS -> counted(found, "host") + " of " + where + " failed to start, stop or reset";
+            case UNHEALTHY_HOSTS ->
+                counted(found, "host") + " of " + where + (found == 1 ? " is" : " are") + " unhealthy";
             case STOPPED_SCHEDULES -> counted(found, "schedule") + " of " + where + " aborted the latest run";
             case DOWN_GATEWAYS -> counted(found, "gateway") + " of " + where + (found > 1 ? " are down" : " is down");
             case EXPIRING_GATEWAYS -> where + " has " + counted(found, "gateway") + " with an expiring certificate";
@@ -112,7 +124,7 @@ public final class NotificationMessages {
 
     private static String names(ConditionNow present) {
         List<String> names = Stream.concat(
-                        present.lostHosts().stream().map(HostId::value),
+                        present.hosts().stream().map(host -> host.id().value()),
                         present.gateways().stream().map(GatewayId::value))
                 .toList();
         if (names.isEmpty()) {
@@ -129,7 +141,9 @@ public final class NotificationMessages {
                 .setText(text)
                 .setSite(site.value())
                 .setBroker(broker.value())
-                .addAllHosts(present.lostHosts().stream().map(Names::of).toList())
+                .addAllHosts(present.hosts().stream()
+                        .map(host -> Names.of(host.id()))
+                        .toList())
                 .addAllGateways(present.gateways().stream().map(Names::of).toList())
                 .setNotification(
                         sent.toBuilder().clearDelivery().clearAttemptCount().clearProblem())

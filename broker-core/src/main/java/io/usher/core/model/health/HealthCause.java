@@ -1,0 +1,26 @@
+package io.usher.core.model.health;
+
+/** The kinds of problems that make a host unhealthy. */
+public enum HealthCause {
+    RDP_SERVER_DOWN,
+    RDP_SERVER_UNRESPONSIVE,
+    SESSION_MANAGER_DOWN,
+    SESSION_MANAGER_UNRESPONSIVE,
+    DISK,
+    /** The administrator's health program fails. */
+    PROGRAM,
+    /** A gateway cannot connect to the host. */
+    UNREACHABLE,
+    /** Several users in a row got no desktop. */
+    LOGONS_FAILING;
+
+    /** Whether no logon can succeed, so that the host is useless even as a last resort. */
+    public boolean isConclusive() {
+        return this == RDP_SERVER_DOWN || this == SESSION_MANAGER_DOWN;
+    }
+
+    /** Whether it follows from failed logons. No check shows when such a problem is over, so it expires. */
+    public boolean isEjection() {
+        return this == UNREACHABLE || this == LOGONS_FAILING;
+    }
+}

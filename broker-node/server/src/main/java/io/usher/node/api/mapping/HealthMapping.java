@@ -1,0 +1,113 @@
+package io.usher.node.api.mapping;
+
+import com.google.protobuf.util.Durations;
+import io.usher.core.command.ReportLogon;
+import io.usher.core.model.Identifier;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.health.HealthCause;
+import io.usher.core.model.health.HealthProblem;
+import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.health.HealthState;
+import io.usher.core.model.health.HostHealth;
+import io.usher.core.model.health.LogonOutcome;
+import io.usher.core.model.health.LogonResult;
+import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.SessionId;
+import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.proto.v1.HealthProblem.Cause;
+import io.usher.proto.v1.HostHealth.State;
+import io.usher.proto.v1.ReportLogonRequest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Maps the health of hosts. Readers throw {@link InvalidFieldsException}. */
+public final class HealthMapping {
+
+    private static final EnumMapping<HealthState, State> STATES =
+            EnumMapping.of(HealthState.class, State.class, "STATE_");
+    private static final EnumMapping<HealthCause, Cause> CAUSES =
+            EnumMapping.of(HealthCause.class, Cause.class, "CAUSE_");
+    private static final EnumMapping<LogonOutcome, io.usher.proto.v1.LogonOutcome> OUTCOMES =
+            EnumMapping.of(LogonOutcome.class, io.usher.proto.v1.LogonOutcome.class, "LOGON_OUTCOME_");
+
+    private HealthMapping() {}
+
+    public static ReportLogon toCommand(ReportLogonRequest request) {
+        FieldChecks checks = new FieldChecks();
+        Supplier<SessionId> session = checks.check("session", () -> Names.session(request.getSession()));
+        Supplier<Fence> fence = checks.check("fence", () -> new Fence(LogPosition.parse(request.getFence())));
+        Supplier<LogonOutcome> outcome = checks.check("outcome", () -> OUTCOMES.toCore(request.getOutcome()));
+        Supplier<Optional<Duration>> duration = checks.check(
+                "duration",
+                () -> request.hasDuration()
+                        ? Optional.of(ReportLogon.requireDuration(
+                                Duration.ofMillis(Durations.toMillis(request.getDuration()))))
+                        : Optional.empty());
+        return checks.result(() -> new ReportLogon(
+                session.get(), fence.get(), outcome.get(), detail(request.getDetail()), duration.get()));
+    }
+
+    /** Skips the causes and outcomes of a later release: refusing the inventory would lose the host. */
+    public static HealthReport toReport(io.usher.proto.v1.HealthReport report) {
+        return new FieldChecks()
+                .required(
+                        "inventory.health",
+                        () -> new HealthReport(
+                                report.getProblemsList().stream()
+                                        .filter(problem -> problem.getCause() != Cause.UNRECOGNIZED)
+                                        .map(problem -> new HealthProblem(
+                                                CAUSES.toCore(problem.getCause()), detail(problem.getDetail())))
+                                        .toList(),
+                                report.getLogonsList().stream()
+                                        .filter(logon ->
+                                                logon.getOutcome() != io.usher.proto.v1.LogonOutcome.UNRECOGNIZED)
+                                        .map(logon -> new LogonResult(
+                                                Names.session(logon.getSession()), OUTCOMES.toCore(logon.getOutcome())))
+                                        .toList()));
+    }
+
+    private static String detail(String text) {
+        return Identifier.sanitizeText(text, HealthProblem.MAX_DETAIL);
+    }
+
+    static io.usher.proto.v1.HostHealth toProto(HostHealth health) {
+        var message = io.usher.proto.v1.HostHealth.newBuilder().setState(STATES.toProto(health.state()));
+        if (health.state() != HealthState.HEALTHY) {
+            message.setStateTime(Times.of(health.since()));
+        }
+        health.problems().stream().map(HealthMapping::toProto).forEach(message::addProblems);
+        health.until().filter(until -> health.isEjected()).map(Times::of).ifPresent(message::setRetryTime);
+        health.logons().typicalDuration().map(Times::of).ifPresent(message::setLogonDuration);
+        return message.build();
+    }
+
+    public static io.usher.proto.v1.HealthProblem toProto(HealthProblem problem) {
+        Cause cause = CAUSES.toProto(problem.cause());
+        String detail = cause == Cause.CAUSE_UNREACHABLE
+                ? "a gateway cannot connect to it" + (problem.detail().isEmpty() ? "" : " (" + problem.detail() + ")")
+                : problem.detail();
+        return io.usher.proto.v1.HealthProblem.newBuilder()
+                .setCause(cause)
+                .setDetail(detail)
+                .setRemedy(remedy(cause))
+                .build();
+    }
+
+    /** Returns what an administrator can do. It is not stored, so that later releases can improve it. */
+    public static String remedy(Cause cause) {
+        return switch (cause) {
+            case CAUSE_RDP_SERVER_DOWN -> "start it on the host: 'systemctl start xrdp'";
+            case CAUSE_RDP_SERVER_UNRESPONSIVE -> "check the host's load and its RDP server: 'journalctl -u xrdp'";
+            case CAUSE_SESSION_MANAGER_DOWN -> "start it on the host: 'systemctl start xrdp-sesman xrdp'";
+            case CAUSE_SESSION_MANAGER_UNRESPONSIVE ->
+                "check the host's load, its directory service and /var/log/xrdp-sesman.log";
+            case CAUSE_DISK -> "free space there, or repair the file system or its server";
+            case CAUSE_PROGRAM -> "fix what it reports; health.program in the agent's configuration names it";
+            case CAUSE_UNREACHABLE -> "check firewalls and routes from the gateways to the host's endpoint";
+            case CAUSE_LOGONS_FAILING -> "see /var/log/xrdp-sesman.log and the users' ~/.xsession-errors on the host";
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "see the log of its agent";
+        };
+    }
+}
