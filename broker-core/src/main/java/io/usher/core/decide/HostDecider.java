@@ -30,7 +30,6 @@ import io.usher.core.model.host.Load;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionState;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.time.Duration;
@@ -204,7 +203,8 @@ final class HostDecider {
         Host lost = host.withStatus(host.status().lost(context.now()), context.position());
         events.add(new HostChanged(lost, HostChange.LOST));
         for (Session session : view.sessionsOn(host.id())) {
-            Session changed = session.with(session.status().in(SessionState.LOST, context.now()), context.position());
+            Session changed =
+                    session.with(session.status().lost(context.now(), view.featureLevel()), context.position());
             events.add(new SessionChanged(changed, SessionChange.LOST));
         }
         events.addAll(HostSignIns.endByLoss(view, host));

@@ -41,6 +41,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** One address for all gateways. */
     public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
 
+    /** The timeouts of unattended sessions keep running while their host is lost. */
+    public static final FeatureLevel CONTINUOUS_TIMEOUTS = new FeatureLevel(5);
+
     /** Level 4 is released and frozen: a new command, field or decision needs level 5. */
     private static final int HIGHEST = 5;
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param endReason present exactly when the state is ENDED
  * @param unusedSince since when no application is open in it, where its host can tell
  * @param activeSince of a disconnected session: since when it had been active before
+ * @param disconnectedSince of a lost session: since when it had been disconnected before
  */
 public record SessionStatus(
         SessionState state,
@@ -27,7 +28,8 @@ public record SessionStatus(
         Optional<SessionAction> action,
         Optional<EndReason> endReason,
         Optional<LogTime> unusedSince,
-        @AddedLater(level = 4) Optional<LogTime> activeSince) {
+        @AddedLater(level = 4) Optional<LogTime> activeSince,
+        @AddedLater(level = 5) Optional<LogTime> disconnectedSince) {
 
     /** Longest name that a host may give a session, in characters. */
     public static final int MAX_HOST_KEY = 128;
@@ -53,6 +55,7 @@ public record SessionStatus(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -64,12 +67,36 @@ public record SessionStatus(
         return next == state ? in(next, since, activeSince) : in(next, now, Optional.empty());
     }
 
-    /** The same for a state that the host reports: a brief disconnect does not interrupt the time of being active. */
+    /** Its host is lost. Timeouts continue if the host comes back with the session unchanged. */
+    public SessionStatus lost(LogTime now, FeatureLevel level) {
+        if (!level.covers(FeatureLevel.CONTINUOUS_TIMEOUTS)) {
+            return in(SessionState.LOST, now);
+        }
+        if (state == SessionState.LOST) {
+            return this;
+        }
+        Optional<LogTime> left = state == SessionState.DISCONNECTED ? Optional.of(since) : Optional.empty();
+        return new SessionStatus(
+                SessionState.LOST,
+                now,
+                hostKey,
+                confirmed,
+                action,
+                Optional.empty(),
+                unusedSince,
+                Optional.empty(),
+                left);
+    }
+
+    /** Changes to a state that the host reports: a brief disconnect does not interrupt the time of being active. */
     public SessionStatus reported(SessionState next, LogTime now, FeatureLevel level) {
         if (state == SessionState.ACTIVE
                 && next == SessionState.DISCONNECTED
                 && level.covers(FeatureLevel.QUIET_RECONNECTS)) {
             return in(next, now, Optional.of(since));
+        }
+        if (next == SessionState.DISCONNECTED && disconnectedSince.isPresent()) {
+            return in(next, disconnectedSince.get(), Optional.empty());
         }
         boolean resumes =
                 next == SessionState.ACTIVE && activeSince.isPresent() && !now.isAfter(since.plus(BRIEF_DISCONNECT));
@@ -78,12 +105,21 @@ public record SessionStatus(
 
     private SessionStatus in(SessionState next, LogTime newSince, Optional<LogTime> newActiveSince) {
         return new SessionStatus(
-                next, newSince, hostKey, confirmed, action, Optional.empty(), Optional.empty(), newActiveSince);
+                next,
+                newSince,
+                hostKey,
+                confirmed,
+                action,
+                Optional.empty(),
+                Optional.empty(),
+                newActiveSince,
+                Optional.empty());
     }
 
     /** Records the host's report whether applications are open in it. */
     public SessionStatus unusedSince(Optional<LogTime> time) {
-        return new SessionStatus(state, since, hostKey, confirmed, action, endReason, time, activeSince);
+        return new SessionStatus(
+                state, since, hostKey, confirmed, action, endReason, time, activeSince, disconnectedSince);
     }
 
     /**
@@ -106,17 +142,34 @@ public record SessionStatus(
                 Optional.empty(),
                 Optional.of(reason),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
     public SessionStatus withAction(SessionAction newAction) {
         return new SessionStatus(
-                state, since, hostKey, confirmed, Optional.of(newAction), endReason, unusedSince, activeSince);
+                state,
+                since,
+                hostKey,
+                confirmed,
+                Optional.of(newAction),
+                endReason,
+                unusedSince,
+                activeSince,
+                disconnectedSince);
     }
 
     public SessionStatus withoutAction() {
         return new SessionStatus(
-                state, since, hostKey, confirmed, Optional.empty(), endReason, unusedSince, activeSince);
+                state,
+                since,
+                hostKey,
+                confirmed,
+                Optional.empty(),
+                endReason,
+                unusedSince,
+                activeSince,
+                disconnectedSince);
     }
 
     /** Its host could not end it: the timeouts of an unattended session begin anew. */
@@ -129,12 +182,21 @@ public record SessionStatus(
                 Optional.empty(),
                 endReason,
                 unusedSince.map(before -> now),
+                Optional.empty(),
                 Optional.empty());
     }
 
     public SessionStatus withHostKey(String key) {
         return new SessionStatus(
-                state, since, Optional.of(key), confirmed, action, endReason, unusedSince, activeSince);
+                state,
+                since,
+                Optional.of(key),
+                confirmed,
+                action,
+                endReason,
+                unusedSince,
+                activeSince,
+                disconnectedSince);
     }
 
     /** Records the host's confirmation of the arrival; only the first one is kept. */
@@ -142,6 +204,14 @@ public record SessionStatus(
         return confirmed.isPresent()
                 ? this
                 : new SessionStatus(
-                        state, since, hostKey, Optional.of(position), action, endReason, unusedSince, activeSince);
+                        state,
+                        since,
+                        hostKey,
+                        Optional.of(position),
+                        action,
+                        endReason,
+                        unusedSince,
+                        activeSince,
+                        disconnectedSince);
     }
 }

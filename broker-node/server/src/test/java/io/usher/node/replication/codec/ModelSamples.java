@@ -278,7 +278,8 @@ final class ModelSamples {
                         Optional.of(new SessionAction(ActionKind.DISCONNECT, at(930, 2))),
                         Optional.empty(),
                         Optional.of(new LogTime(1_700_000_001_500L)),
-                        Optional.of(new LogTime(1_700_000_000_500L))),
+                        Optional.of(new LogTime(1_700_000_000_500L)),
+                        Optional.of(new LogTime(1_700_000_000_700L))),
                 at(931, 7)));
     }
 
