@@ -45,16 +45,22 @@ public final class WeekForecast {
 
     /** The same week with each strategy, in the order of the constants. */
     public static List<WeekResult> of(WeekQuestion question) {
+        return of(question, () -> {});
+    }
+
+    /** The same with a checkpoint, which runs in each simulated minute and may throw to end the forecast. */
+    public static List<WeekResult> of(WeekQuestion question, Runnable checkpoint) {
         List<Visit> visits = question.week().visits();
         return Stream.of(PowerStrategy.values())
-                .map(strategy -> new WeekForecast(question, strategy).play(strategy, visits))
+                .map(strategy -> new WeekForecast(question, strategy).play(strategy, visits, checkpoint))
                 .toList();
     }
 
-    private WeekResult play(PowerStrategy strategy, List<Visit> visits) {
+    private WeekResult play(PowerStrategy strategy, List<Visit> visits, Runnable checkpoint) {
         int next = 0;
         long hostMinutes = 0;
         for (int minute = 0; minute < OfficeWeek.MINUTES; minute++) {
+            checkpoint.run();
             pool.registerBooted(minute);
             logOff(minute);
             admit(minute);

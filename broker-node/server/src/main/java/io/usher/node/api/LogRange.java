@@ -51,14 +51,16 @@ final class LogRange {
      * Replays the range.
      *
      * @param present digest of the broker's own state at the last revision, where it is known
+     * @param checkpoint runs before each entry, and may throw to end the replay
      */
-    ReplayResponse.Builder replay(long from, long to, Optional<String> present)
+    ReplayResponse.Builder replay(long from, long to, Optional<String> present, Runnable checkpoint)
             throws IOException, RecordedLog.PurgedException {
         for (long index = recording.startIndex() + 1; index <= to; index++) {
             if (index == from) {
                 requireKnownPools(from);
                 rerun.suppose();
             }
+            checkpoint.run();
             requireTime(index);
             Optional<LogEntryCodec.Entry> entry = recording.entry(index);
             if (entry.isPresent()) {

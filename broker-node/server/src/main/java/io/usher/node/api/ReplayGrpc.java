@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.PolicyReplay;
 import io.usher.core.command.Refusal.Detail;
@@ -7,6 +8,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.node.api.call.Call;
+import io.usher.node.api.call.CallWorker;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.InvalidFieldsException;
@@ -23,12 +25,6 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Replays a range of the log over gRPC. This takes time, so it runs on a separate thread, one replay after the other.
@@ -39,20 +35,11 @@ public final class ReplayGrpc extends ReplayServiceGrpc.ReplayServiceImplBase im
 
     private final Calls calls;
     private final RecordedLog log;
-    private final ThreadPoolExecutor thread;
+    private final CallWorker worker = new CallWorker("replay", MAX_WAITING);
 
     public ReplayGrpc(Calls calls, RecordedLog log) {
         this.calls = calls;
         this.log = log;
-        this.thread = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), ReplayGrpc::thread);
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "replay");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** The requested part of this broker's state at one moment, and the pools of the policy that do not exist. */
@@ -69,26 +56,19 @@ public final class ReplayGrpc extends ReplayServiceGrpc.ReplayServiceImplBase im
     @Override
     public void replay(ReplayRequest request, StreamObserver<ReplayResponse> observer) {
         calls.answer(observer, call -> {
+            Context context = Context.current();
             ReplayMapping.Wanted wanted = ReplayMapping.wanted(request);
             return call.read(Freshness.STALE, view -> Found.in(view, wanted))
-                    .thenCompose(found -> run(call, wanted, found));
+                    .thenCompose(found -> worker.submit(
+                            context,
+                            checkpoint -> replay(call, wanted, found, checkpoint)
+                                    .setHeader(call.header(found))
+                                    .build()));
         });
     }
 
-    private CompletionStage<ReplayResponse> run(Call call, ReplayMapping.Wanted wanted, ReadResult<Found> found) {
-        try {
-            return CompletableFuture.supplyAsync(
-                    () -> replay(call, wanted, found)
-                            .setHeader(call.header(found))
-                            .build(),
-                    thread);
-        } catch (RejectedExecutionException e) {
-            throw ApiException.of(
-                    ErrorReason.ERROR_REASON_OVERLOADED, new Detail("detail", MAX_WAITING + " replays wait"));
-        }
-    }
-
-    private ReplayResponse.Builder replay(Call call, ReplayMapping.Wanted wanted, ReadResult<Found> found) {
+    private ReplayResponse.Builder replay(
+            Call call, ReplayMapping.Wanted wanted, ReadResult<Found> found, Runnable checkpoint) {
         long latest = found.applied().index();
         long to = wanted.to() == 0 ? latest : wanted.to();
         if (wanted.from() > latest) {
@@ -103,7 +83,7 @@ public final class ReplayGrpc extends ReplayServiceGrpc.ReplayServiceImplBase im
             RecordedLog.Recording recording = log.open(wanted.from());
             LogRange stretch =
                     new LogRange(recording, wanted.pools(), found.value().missing(), call.deadline());
-            return stretch.replay(wanted.from(), to, digest);
+            return stretch.replay(wanted.from(), to, digest, checkpoint);
         } catch (RecordedLog.PurgedException e) {
             throw ApiException.of(
                     ErrorReason.ERROR_REASON_REVISION_COMPACTED,
@@ -116,6 +96,6 @@ public final class ReplayGrpc extends ReplayServiceGrpc.ReplayServiceImplBase im
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        worker.close();
     }
 }

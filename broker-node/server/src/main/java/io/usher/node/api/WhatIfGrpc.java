@@ -1,25 +1,29 @@
 package io.usher.node.api;
 
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal;
-import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.forecast.Forecast;
 import io.usher.core.forecast.ForecastResult;
 import io.usher.core.forecast.Question;
 import io.usher.core.forecast.WeekForecast;
+import io.usher.core.forecast.WeekQuestion;
+import io.usher.core.forecast.WeekResult;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.node.api.access.ClientAddress;
+import io.usher.node.api.call.CallWorker;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.DecisionMapping;
 import io.usher.node.api.mapping.SessionMapping;
 import io.usher.node.api.mapping.WhatIfMapping;
-import io.usher.proto.v1.ErrorReason;
+import io.usher.node.replication.Deadline;
 import io.usher.proto.v1.ForecastRequest;
 import io.usher.proto.v1.ForecastResponse;
 import io.usher.proto.v1.ForecastResponse.GrantCount;
@@ -27,13 +31,8 @@ import io.usher.proto.v1.ForecastResponse.RefusalCount;
 import io.usher.proto.v1.ForecastWeekRequest;
 import io.usher.proto.v1.ForecastWeekResponse;
 import io.usher.proto.v1.WhatIfServiceGrpc;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * Serves what-if questions over gRPC. A forecast needs a copy of the state and time to simulate it, so it runs on a
@@ -44,27 +43,23 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
     private static final int MAX_WAITING = 4;
 
     private final Calls calls;
-    private final ThreadPoolExecutor thread;
+    private final CallWorker forecasts = new CallWorker("forecast", MAX_WAITING);
+
+    /** Separate, so that the help desk's simulated logon does not wait for a week. */
+    private final CallWorker weeks = new CallWorker("weekly forecast", MAX_WAITING);
 
     public WhatIfGrpc(Calls calls) {
         this.calls = calls;
-        this.thread = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), WhatIfGrpc::thread);
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "forecast");
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override
     public void forecast(ForecastRequest request, StreamObserver<ForecastResponse> observer) {
         calls.answer(observer, call -> {
+            Context context = Context.current();
             Question question = WhatIfMapping.toQuestion(request, ClientAddress.current());
             return call.read(request.getConsistency(), WhatIfGrpc::copy)
-                    .thenCompose(copied -> later(() -> possible(Forecast.of(copied.value(), question)))
+                    .thenCompose(copied -> forecasts
+                            .submit(context, checkpoint -> possible(Forecast.of(copied.value(), question)))
                             .thenApply(foreseen -> toProto(foreseen)
                                     .setHeader(call.header(copied))
                                     .build()));
@@ -74,9 +69,10 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
     @Override
     public void forecastWeek(ForecastWeekRequest request, StreamObserver<ForecastWeekResponse> observer) {
         calls.answer(observer, call -> {
+            Context context = Context.current();
             PoolId id = WhatIfMapping.pool(request);
             return call.read(request.getConsistency(), view -> WhatIfMapping.toQuestion(request, pool(view, id), view))
-                    .thenCompose(question -> later(() -> WeekForecast.of(question.value()))
+                    .thenCompose(question -> weeks.submit(context, checkpoint -> simulate(question.value(), checkpoint))
                             .thenApply(results -> ForecastWeekResponse.newBuilder()
                                     .setHeader(call.header(question))
                                     .addAllResults(results.stream()
@@ -95,13 +91,19 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
         return view.image();
     }
 
-    private <T> CompletionStage<T> later(Supplier<T> simulation) {
-        try {
-            return CompletableFuture.supplyAsync(simulation, thread);
-        } catch (RejectedExecutionException e) {
-            throw ApiException.of(
-                    ErrorReason.ERROR_REASON_OVERLOADED, new Detail("detail", MAX_WAITING + " forecasts wait"));
-        }
+    /** The error for too large a pool is one that clients do not retry on the next broker. */
+    private List<WeekResult> simulate(WeekQuestion question, Runnable checkpoint) {
+        Duration limit = calls.settings().longestDeadline();
+        Deadline deadline = Deadline.after(limit);
+        return WeekForecast.of(question, () -> {
+            checkpoint.run();
+            if (deadline.isOver()) {
+                throw InvalidFieldsException.of(
+                        "pool",
+                        "cannot be simulated within " + limit.toSeconds()
+                                + " s; use fewer hosts or users, or raise the brokers' limits.longest-deadline");
+            }
+        });
     }
 
     private static ForecastResult possible(Forecast.Result result) {
@@ -128,6 +130,7 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        forecasts.close();
+        weeks.close();
     }
 }
