@@ -1,6 +1,7 @@
 package io.usher.node.agent;
 
 import io.usher.node.agent.session.SessionSource;
+import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.HostKey;
 import io.usher.proto.v1.ConnectRequest;
 import java.util.function.Supplier;
@@ -38,6 +39,7 @@ final class RegistrationMessage {
                         .setWeight(host.weight())
                         .setMaxSessions(host.maxSessions())
                         .setAcceptsFileTickets(true)
+                        .setAgentVersion(BuildVersion.text())
                         .mergeFrom(parts.questions().capabilities())
                         .build(),
                 host.endpoint(),

@@ -4,25 +4,16 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.replication.Fingerprint;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.internal.v1.GetFingerprintResponse;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Fingerprints as messages between brokers, and back. */
 final class FingerprintMessages {
 
-    private static final String RELEASE = release();
+    private static final String RELEASE =
+            BuildVersion.text() + "/" + FeatureLevel.highest().value();
 
     private FingerprintMessages() {}
-
-    private static String release() {
-        try {
-            return BuildVersion.text() + "/" + FeatureLevel.highest().value();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     static GetFingerprintResponse toProto(Fingerprint fingerprint) {
         GetFingerprintResponse.Builder response =

@@ -84,11 +84,12 @@ public final class AgentMapping {
 
     private static HostCapabilities capabilities(ConnectRequest.Register register) {
         String problem = Identifier.sanitizeText(register.getSessionHelperProblem(), HostCapabilities.MAX_PROBLEM);
+        String version = Identifier.sanitizeText(register.getAgentVersion(), HostCapabilities.MAX_VERSION);
         return new HostCapabilities(
                 register.getOneSessionPerUser(),
                 register.getSessionHelper(),
                 Optional.of(problem).filter(text -> !text.isEmpty()),
-                Optional.empty(),
+                Optional.of(version).filter(text -> !text.isEmpty()),
                 register.getAcceptsFileTickets());
     }
 

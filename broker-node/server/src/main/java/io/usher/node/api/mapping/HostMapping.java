@@ -140,7 +140,10 @@ public final class HostMapping {
                 .setSessionHelper(host.hasSessionHelper())
                 .setEtag(PoolMapping.etag(host.changed()));
         host.registration().capabilities().sessionHelperProblem().ifPresent(builder::setSessionHelperProblem);
-        host.registration().capabilities().agentVersion().ifPresent(builder::setAgentVersion);
+        // The version of an agentless host would be that of the gateway that registers it.
+        if (host.settings().agentlessAddress().isEmpty()) {
+            host.registration().capabilities().agentVersion().ifPresent(builder::setAgentVersion);
+        }
         host.settings().agentlessAddress().ifPresent(builder::setAgentlessAddress);
         host.settings().machine().map(Machine::value).ifPresent(builder::setMachine);
         host.power().map(PowerMapping::toProto).ifPresent(builder::setPower);
