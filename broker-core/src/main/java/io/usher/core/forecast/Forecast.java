@@ -20,6 +20,7 @@ import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.state.SeatUse;
 import io.usher.core.state.StateImage;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -155,7 +156,7 @@ public final class Forecast {
         return copy.view().hosts().stream()
                 .map(host -> new HostForecast(
                         host,
-                        copy.view().policyOf(host).maxSessions().value(),
+                        (int) SeatUse.shown(copy.view(), host).seats(),
                         before.getOrDefault(host.id(), 0),
                         taken(host)))
                 .toList();

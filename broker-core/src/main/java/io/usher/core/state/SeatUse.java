@@ -27,6 +27,17 @@ public record SeatUse(long seats, long taken) {
         return new SeatUse(1, sessions > 0 || view.bindings().isInForce(pool, host.id()) ? 1 : 0);
     }
 
+    /**
+     * The seats to show to administrators. In addition to {@link #of}, on which decisions in old logs depend, a host
+     * that is reset after each user is one seat.
+     */
+    public static SeatUse shown(BrokerView view, Host host) {
+        SeatUse use = of(view, host);
+        return view.pool(host.pool()).orElseThrow().settings().powerPolicy().resetAfterLogOff()
+                ? new SeatUse(1, Math.min(1, use.taken))
+                : use;
+    }
+
     /** The number of free seats. */
     public long free() {
         return Math.max(0, seats - taken);

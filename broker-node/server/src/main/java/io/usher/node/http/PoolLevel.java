@@ -57,7 +57,7 @@ record PoolLevel(
             up++;
             if (host.settings().logonControl() == LogonControl.ENABLED) {
                 open++;
-                SeatUse use = SeatUse.of(view, host);
+                SeatUse use = SeatUse.shown(view, host);
                 seats += use.seats();
                 free += use.free();
             }

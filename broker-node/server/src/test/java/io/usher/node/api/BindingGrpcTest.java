@@ -3,6 +3,7 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.FieldMask;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status.Code;
 import io.usher.core.command.RaiseFeatureLevel;
@@ -16,11 +17,15 @@ import io.usher.proto.v1.Decision;
 import io.usher.proto.v1.Dedication;
 import io.usher.proto.v1.DeleteBindingRequest;
 import io.usher.proto.v1.ExplainDecisionRequest;
+import io.usher.proto.v1.ForecastRequest;
 import io.usher.proto.v1.GetBindingRequest;
 import io.usher.proto.v1.GetPoolRequest;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.ListBindingsRequest;
+import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Pool;
+import io.usher.proto.v1.Supposition;
 import io.usher.proto.v1.UpdatePoolRequest;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +92,40 @@ class BindingGrpcTest {
 
         assertThat(pool.getSeatCount()).isEqualTo(2);
         assertThat(pool.getFreeSeatCount()).isEqualTo(1);
+        assertEachHostShowsOneSeat();
+    }
+
+    @Test
+    void countsAHostThatIsResetAfterEachUserAsOneSeat() {
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
+        api.pools()
+                .updatePool(UpdatePoolRequest.newBuilder()
+                        .setPool(Pool.newBuilder().setName("pools/office").setResetAfterLogOff(true))
+                        .setUpdateMask(
+                                FieldMask.newBuilder().addPaths("dedicated").addPaths("reset_after_log_off"))
+                        .build());
+
+        assertThat(api.pools()
+                        .getPool(GetPoolRequest.newBuilder()
+                                .setName("pools/office")
+                                .build())
+                        .getPool()
+                        .getSeatCount())
+                .isEqualTo(2);
+        assertEachHostShowsOneSeat();
+    }
+
+    private void assertEachHostShowsOneSeat() {
+        assertThat(api.hosts().listHosts(ListHostsRequest.getDefaultInstance()).getHostsList())
+                .extracting(Host::getEffectiveMaxSessions)
+                .containsExactly(1, 1);
+        assertThat(api.whatIf()
+                        .forecast(ForecastRequest.newBuilder()
+                                .addSuppositions(Supposition.newBuilder().setLostHost("hosts/h1"))
+                                .build())
+                        .getHostsList())
+                .extracting(host -> host.getSeats())
+                .containsExactly(1, 1);
     }
 
     @Test

@@ -3,16 +3,17 @@ package io.usher.node.api.counts;
 import io.usher.core.model.host.Host;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
+import io.usher.core.state.SeatUse;
 
 /**
  * A host with the values that follow from its pool and its sessions.
  *
- * @param maxSessions seats in effect: the host's own setting or an inherited one
+ * @param maxSessions seats in effect, as its pool counts them
  */
 public record HostCounts(Host host, int maxSessions, SeatCount seats) {
 
     /** Reads them from the state. */
     public static HostCounts of(Host host, BrokerView view) {
-        return new HostCounts(host, view.policyOf(host).maxSessions().value(), view.seats(host.id()));
+        return new HostCounts(host, (int) SeatUse.shown(view, host).seats(), view.seats(host.id()));
     }
 }

@@ -44,7 +44,7 @@ public record PoolCounts(
                 lost += host.isLost() ? 1 : 0;
                 continue;
             }
-            SeatUse use = SeatUse.of(view, host);
+            SeatUse use = SeatUse.shown(view, host);
             seats += use.seats();
             if (host.settings().logonControl() == LogonControl.ENABLED) {
                 open++;

@@ -8,7 +8,8 @@ import { editPool, timeoutText } from "./pool-form.js";
 import { editPower, powerSummary } from "./power-form.js";
 import { count, id, word } from "./words.js";
 
-/** @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool} Pool */
+/** @typedef {{ openHostCount: number, openSeatCount: number }} Counts */
+/** @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool & Counts} Pool */
 /** @typedef {import("./pool-form.js").Defaults} Defaults */
 
 // Applies where neither the pool nor the site has a value.
@@ -78,11 +79,16 @@ function columns(defaults) {
  * @param {Pool} pool
  * @param {Defaults} defaults
  */
-function seats({ dedicated, maxSessionsPerHost }, defaults) {
+function seats({ dedicated, maxSessionsPerHost, openHostCount, openSeatCount }, defaults) {
   if (dedicated === "DEDICATION_USER" || dedicated === "DEDICATION_DEVICE") {
     return "1 (dedicated)";
   }
-  return maxSessionsPerHost > 0 ? count(maxSessionsPerHost) : inherited(count(defaults.maxSessionsPerHost));
+  const limit = maxSessionsPerHost || defaults.maxSessionsPerHost;
+  const setting = maxSessionsPerHost > 0 ? count(limit) : inherited(count(limit));
+  // Hosts can have their own setting, and xrdp has a limit too.
+  return openSeatCount === limit * openHostCount
+    ? setting
+    : [`${count(Math.round(openSeatCount / openHostCount))} on average`, element("small", null, "Setting: ", setting)];
 }
 
 /** @param {string} value */
