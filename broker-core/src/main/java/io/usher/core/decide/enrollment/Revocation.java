@@ -10,7 +10,6 @@ import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.state.BrokerView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,9 +46,9 @@ public final class Revocation {
      * covered are forgotten with them, since a known key is renewed even after its certificate has expired.
      */
     public static Ruling adding(BrokerView view, RevokedHolder holder, Ruling ruling) {
-        List<RevokedHolder> displaced = new ArrayList<>(view.roles().revoked());
-        displaced.removeAll(view.roles().revoking(holder).revoked());
-        displaced.removeIf(holder::isSame);
+        List<RevokedHolder> displaced = view.roles().revoked().stream()
+                .filter(old -> old.isOver(holder.until()) && !holder.isSame(old))
+                .toList();
         Ruling result = ruling;
         for (JoinPurpose purpose : List.of(JoinPurpose.HOST, JoinPurpose.GATEWAY)) {
             for (RevokedHolder old : displaced) {

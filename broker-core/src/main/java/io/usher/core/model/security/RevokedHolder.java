@@ -32,7 +32,7 @@ public record RevokedHolder(String name, String unit, LogTime until) {
         return name.equals(other.name) && unit.equals(other.unit);
     }
 
-    boolean isOver(LogTime now) {
+    public boolean isOver(LogTime now) {
         // A sum would be cut off if a clock is wildly wrong.
         return now.epochMillis() - until.epochMillis() >= LONGEST.toMillis();
     }

@@ -2,12 +2,13 @@ package io.usher.core.state.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** However rows come and go, the table finds and lists them as a tree would. */
@@ -49,7 +50,6 @@ class PagedTableTest {
     }
 
     @Test
-    @Tag("slow")
     void keepsRowsThatComeFromTheLastToTheFirst() {
         for (int key = 0; key < 1_024; key++) {
             put(key);
@@ -72,9 +72,13 @@ class PagedTableTest {
     private void compare(int step, int key) {
         assertThat(table.size()).isEqualTo(expected.size());
         assertThat(table.find(key)).isEqualTo(Optional.ofNullable(expected.get(key)));
-        assertThat(table.after(key, 3))
-                .isEqualTo(
-                        expected.tailMap(key, false).values().stream().limit(3).toList());
+        // Not with a stream, which would count the whole tail of the map first.
+        Iterator<Row> tail = expected.tailMap(key, false).values().iterator();
+        List<Row> next = new ArrayList<>();
+        while (tail.hasNext() && next.size() < 3) {
+            next.add(tail.next());
+        }
+        assertThat(table.after(key, 3)).isEqualTo(next);
         if (step % 1_000 == 0) {
             assertThat(List.copyOf(table.all())).isEqualTo(List.copyOf(expected.values()));
         }
