@@ -37,8 +37,9 @@ async function aMistypedCommandGetsAWarning(page, dialog) {
   await page.getByRole("button", { name: "Edit galculator" }).click();
   await page.getByLabel("Command line").fill("galcluator");
   await dialog.getByText('"galcluator" is not installed on 2 hosts (h1, h2).').waitFor();
-  assert.ok(await dialog.getByRole("button", { name: "Save" }).isEnabled());
-  await dialog.getByRole("button", { name: "Cancel" }).click();
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("row", { name: /galculator/ }).getByText("not installed on 2 of 2 hosts").waitFor();
+  assert.equal(await page.getByRole("table").getByText("not installed").count(), 1);
 }
 
 async function aDesktopKeepsNothingOfAChoice(page, dialog) {
@@ -51,12 +52,24 @@ async function aDesktopKeepsNothingOfAChoice(page, dialog) {
   assert.equal(await dialog.locator("code").textContent(), "usher resource create mine --kind=desktop --pool=office");
 }
 
+async function aPoolShowsTheSeatsThatItsHostsHave(page, dialog) {
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+  await site.call("HostService/UpdateHost", { host: { name: "hosts/h1", maxSessions: 10 } });
+  await site.call("HostService/UpdateHost", { host: { name: "hosts/h2", maxSessions: 30 } });
+  await page.goto(`${address}#view=pools`);
+  await page.getByRole("row", { name: /office/ }).getByText("20 on average").waitFor();
+}
+
 await withBrowser(async (browser) => {
   const page = await newPage(browser, { viewport: { width: 1280, height: 1000 } });
   await page.goto(address);
   await page.getByRole("link", { name: "Published" }).click();
   await page.getByRole("heading", { name: "Published" }).waitFor();
-  for (const story of [theChoiceFillsTheForm, aMistypedCommandGetsAWarning, aDesktopKeepsNothingOfAChoice]) {
+  const stories = [
+    theChoiceFillsTheForm, aMistypedCommandGetsAWarning, aDesktopKeepsNothingOfAChoice,
+    aPoolShowsTheSeatsThatItsHostsHave
+  ];
+  for (const story of stories) {
     await story(page, page.getByRole("dialog")).catch(async (failure) => {
       console.log(await page.locator("body").innerText());
       throw failure;

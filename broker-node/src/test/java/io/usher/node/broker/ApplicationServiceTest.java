@@ -14,12 +14,15 @@ import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.load.UnknownLoadSource;
 import io.usher.node.agent.session.SimulatedSessionSource;
 import io.usher.node.process.KernelBootClock;
+import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.proto.v1.ApplicationServiceGrpc;
 import io.usher.proto.v1.CheckApplicationRequest;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.GetApplicationIconRequest;
+import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListInstalledApplicationsRequest;
 import io.usher.proto.v1.ListInstalledApplicationsResponse;
@@ -71,6 +74,13 @@ class ApplicationServiceTest {
             // Several pages, and more applications than an agent reports.
             startAgent("large", site.at("b1").api().toString(), 510);
             startAgent("small", site.at("b2").api().toString(), 1);
+            assertThat(HostServiceGrpc.newBlockingStub(broker)
+                            .getHost(GetHostRequest.newBuilder()
+                                    .setName("hosts/small")
+                                    .build())
+                            .getHost()
+                            .getAgentVersion())
+                    .isEqualTo(BuildVersion.text());
             var stub = ApplicationServiceGrpc.newBlockingStub(broker);
 
             ListInstalledApplicationsResponse list =
@@ -78,7 +88,8 @@ class ApplicationServiceTest {
                             .setPool("pools/office")
                             .build());
 
-            assertThat(list.getWarningsList()).isEmpty();
+            assertThat(list.getWarningsList())
+                    .containsExactly("\"a0\" is not listed on host large: its program is not installed.");
             assertThat(list.getApplicationsList()).hasSize(500);
             assertThat(list.getApplications(0).getMissingHosts().getCount()).isZero();
             InstalledApplication last = list.getApplications(499);
@@ -119,6 +130,7 @@ class ApplicationServiceTest {
         Path data = folder.resolve(host);
         Files.write(Files.createDirectories(data.resolve("pixmaps")).resolve("icon.png"), PNG);
         Path directory = Files.createDirectories(data.resolve("applications"));
+        Files.writeString(directory.resolve("a0.desktop"), "[Desktop Entry]\nType=Application\nName=A\nExec=/gone");
         for (int i = 0; i < applications; i++) {
             Files.writeString(
                     directory.resolve("a" + (1000 + i) + ".desktop"),

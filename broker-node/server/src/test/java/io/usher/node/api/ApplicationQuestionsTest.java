@@ -156,6 +156,24 @@ class ApplicationQuestionsTest {
     }
 
     @Test
+    void reasonsForSkippedFilesAreLimitedAndSafeToPrint() {
+        ApplicationAnswer.Builder hostile = ApplicationAnswer.newBuilder();
+        for (int i = 0; i < 50; i++) {
+            hostile.addSkippedBuilder().setId("a" + i).setReason("\u001b[2J" + "x".repeat(500));
+        }
+        script(
+                "h2",
+                question -> SampleApplications.answer(List.of(EDITOR), question).toBuilder()
+                        .mergeFrom(hostile.build())
+                        .build());
+
+        assertThat(list().getWarningsList())
+                .filteredOn(warning -> warning.contains("is not listed on host h2: ?[2J"))
+                .hasSize(10)
+                .allMatch(warning -> warning.length() < 200);
+    }
+
+    @Test
     void anIconThatIsNoPngIsDropped() {
         script(
                 "h2",

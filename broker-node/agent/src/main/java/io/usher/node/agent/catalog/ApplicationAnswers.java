@@ -82,7 +82,7 @@ public final class ApplicationAnswers {
         ApplicationAnswer.Builder result = ApplicationAnswer.newBuilder();
         return switch (question.getQuestionCase()) {
             case DIGEST -> result.setDigest(ApplicationLists.digest(catalog().entries()));
-            case LIST_FROM -> page(catalog().entries(), question.getListFrom());
+            case LIST_FROM -> page(catalog(), question.getListFrom());
             case ICON_OF ->
                 result.setIcon(catalog()
                         .icon(question.getIconOf())
@@ -99,8 +99,10 @@ public final class ApplicationAnswers {
                 && (check.getApplication().isEmpty() || catalog().has(check.getApplication()));
     }
 
-    private static ApplicationAnswer.Builder page(List<ApplicationAnswer.Entry> entries, int from) {
-        ApplicationAnswer.Builder page = ApplicationAnswer.newBuilder();
+    private static ApplicationAnswer.Builder page(HostCatalog catalog, int from) {
+        List<ApplicationAnswer.Entry> entries = catalog.entries();
+        ApplicationAnswer.Builder page =
+                ApplicationAnswer.newBuilder().addAllSkipped(from == 0 ? catalog.skipped() : List.of());
         int next = from;
         int bytes = 0;
         while (next < entries.size() && bytes < PAGE_BYTES) {

@@ -10,6 +10,11 @@ import java.util.regex.Pattern;
 /** Turns the Exec key of a .desktop file into the arguments for a start without files. */
 final class ExecLine {
     private static final Pattern FIELD_CODE = Pattern.compile("%(.?)");
+    /** In a URL, "%20" and "%c3" are percent-encoding. The specification asks for "%%20", which few authors know. */
+    private static final Pattern FIELD_CODE_IN_URL = Pattern.compile("%(?!\\p{XDigit}{2})(.?)");
+
+    private static final Pattern URL = Pattern.compile("\\p{Alpha}:\\S");
+
     /** Codes for files and URLs, and deprecated ones. */
     private static final Pattern EMPTY_CODE = Pattern.compile("%[fFuUdDnNvm]");
     /** Flatpak puts these around the files that it forwards. */
@@ -30,9 +35,9 @@ final class ExecLine {
                 arguments.addAll(file.text("Icon").isEmpty() ? List.of() : List.of("--icon", file.text("Icon")));
             } else if (!EMPTY_CODE.matcher(word).matches()
                     && !(FLATPAK_MARKERS.contains(word) && words.contains("--file-forwarding"))) {
-                arguments.add(FIELD_CODE
-                        .matcher(word)
-                        .replaceAll(code -> Matcher.quoteReplacement(expand(code.group(), file))));
+                Pattern codes = URL.matcher(word).find() ? FIELD_CODE_IN_URL : FIELD_CODE;
+                arguments.add(
+                        codes.matcher(word).replaceAll(code -> Matcher.quoteReplacement(expand(code.group(), file))));
             }
         }
         if (arguments.isEmpty() || arguments.get(0).contains("=")) {
@@ -48,7 +53,7 @@ final class ExecLine {
             case "%k" -> file.path().toString();
             default -> {
                 if (!EMPTY_CODE.matcher(code).matches()) {
-                    throw new IllegalArgumentException("Exec has an unknown field code");
+                    throw new IllegalArgumentException("Exec has an unknown field code; write %% for a percent sign");
                 }
                 yield "";
             }

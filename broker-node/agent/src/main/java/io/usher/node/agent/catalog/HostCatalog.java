@@ -3,6 +3,7 @@ package io.usher.node.agent.catalog;
 import io.usher.node.files.ShellWords;
 import io.usher.node.wire.ApplicationLists;
 import io.usher.proto.v1.ApplicationAnswer.Entry;
+import io.usher.proto.v1.ApplicationAnswer.Skipped;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,12 +22,14 @@ import org.slf4j.LoggerFactory;
 final class HostCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(HostCatalog.class);
     private static final String EXTENSION = ".desktop";
+    private static final Set<String> OTHER_TYPES = Set.of("Link", "Directory", "Service");
     private static final int MAX_DEPTH = 4;
     private static final int MAX_EXEC_LENGTH = 1024;
 
     private final SearchPaths paths;
     private final IconFiles icons;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Skipped> skipped = new ArrayList<>();
     private final Map<String, String> iconsById = new HashMap<>();
 
     /** Reads the .desktop files, and skips those that are malformed. */
@@ -41,6 +45,12 @@ final class HostCatalog {
                 add(file.getKey(), DesktopFile.read(file.getValue()));
             } catch (IOException | IllegalArgumentException e) {
                 LOG.debug("skipped {}: {}", file.getValue(), e.toString());
+                if (skipped.size() < ApplicationLists.MAX_SKIPPED) {
+                    String reason = e instanceof IOException
+                            ? "it cannot be read: " + e.getMessage()
+                            : String.valueOf(e.getMessage());
+                    skipped.add(ApplicationLists.skipped(file.getKey(), reason));
+                }
             }
         }
     }
@@ -48,6 +58,11 @@ final class HostCatalog {
     /** Returns the applications in order of id. */
     List<Entry> entries() {
         return List.copyOf(entries);
+    }
+
+    /** Returns the first few files that are meant to be shown, but cannot be used. */
+    List<Skipped> skipped() {
+        return List.copyOf(skipped);
     }
 
     boolean has(String id) {
@@ -78,6 +93,9 @@ final class HostCatalog {
         if (!isShown(file)) {
             return;
         }
+        if (!file.text("Type").equals("Application")) {
+            throw new IllegalArgumentException("it has no [Desktop Entry] group with Type=Application");
+        }
         Entry entry = Entry.newBuilder()
                 .setId(id)
                 .setDisplayName(file.text("Name").replaceAll("\\s+", " ").strip())
@@ -93,7 +111,7 @@ final class HostCatalog {
 
     /** A published application runs without a desktop environment, so OnlyShowIn never matches. */
     private boolean isShown(DesktopFile file) {
-        return file.text("Type").equals("Application")
+        return !OTHER_TYPES.contains(file.text("Type"))
                 && !file.flag("Hidden")
                 && !file.flag("NoDisplay")
                 && file.text("OnlyShowIn").isEmpty()

@@ -15,15 +15,22 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The icons that applications install: in the hicolor theme, in pixmaps, or at an absolute path. */
+/**
+ * The icons that applications install: in the hicolor theme, in pixmaps, or at an absolute path; else those of other
+ * themes.
+ */
 final class IconFiles {
     /** Width that is sharp on a portal's tile on a high-density screen. */
     private static final int PREFERRED_PIXELS = 128;
 
     private static final Logger LOG = LoggerFactory.getLogger(IconFiles.class);
-    /** A narrower PNG is used only if no SVG can be converted. */
+    /** A narrower PNG is used only if no SVG can be converted and no large PNG scaled. */
     private static final int SHARP_PIXELS = 64;
 
+    /** Sizes to try until an image is small enough. The last fits even if it cannot be compressed. */
+    private static final List<Integer> SCALED_PIXELS = List.of(PREFERRED_PIXELS, 96, SHARP_PIXELS, 48);
+
+    private static final int MAX_FILE_BYTES = 8 << 20;
     private static final int MAX_PIXELS = 1024;
     private static final long PNG_SIGNATURE = 0x89504e470d0a1a0aL;
     private static final int WIDTH_OFFSET = 16;
@@ -31,6 +38,7 @@ final class IconFiles {
 
     private final Map<String, List<Path>> byName = new HashMap<>();
     private final Optional<SvgConverter> converter;
+    private final IconThemes themes;
 
     /** A PNG that a resource can have as its icon. */
     private static final class Png {
@@ -50,6 +58,7 @@ final class IconFiles {
 
     IconFiles(SearchPaths paths) throws IOException {
         converter = SvgConverter.find(paths);
+        themes = new IconThemes(paths);
         for (Path data : paths.data()) {
             Directories.files(data.resolve("icons/hicolor"), 3).forEach(this::add);
             Directories.files(data.resolve("pixmaps"), 1).forEach(this::add);
@@ -67,18 +76,31 @@ final class IconFiles {
 
     /** Whether there is a file that promises an icon for this value of the Icon key. Reads no file. */
     boolean has(String icon) {
-        return candidates(icon).stream().anyMatch(file -> isSvg(file) ? converter.isPresent() : isSmallPng(file));
+        return ownFiles(icon).stream().anyMatch(this::isUsable)
+                || themes.find(withoutExtension(icon)).anyMatch(this::isUsable);
+    }
+
+    private boolean isUsable(Path file) {
+        return isSvg(file) ? converter.isPresent() : isPng(file);
     }
 
     /** Returns the best icon for this value of the Icon key as a PNG. */
     Optional<byte[]> read(String icon) {
-        List<Path> files = candidates(icon);
+        return bestOf(ownFiles(icon))
+                .or(() -> bestOf(themes.find(withoutExtension(icon)).toList()));
+    }
+
+    private Optional<byte[]> bestOf(List<Path> files) {
         Optional<Png> best = files.stream()
-                .filter(IconFiles::isSmallPng)
+                .filter(IconFiles::isPng)
                 .flatMap(file -> readPng(file).stream())
                 .min(Comparator.comparingInt(Png::rank));
         return best.filter(png -> png.width >= SHARP_PIXELS)
                 .or(() -> files.stream().filter(IconFiles::isSvg).findFirst().flatMap(this::convert))
+                .or(() -> files.stream()
+                        .filter(file -> isPng(file) && readPng(file).isEmpty())
+                        .flatMap(file -> scale(file).stream())
+                        .findFirst())
                 .or(() -> best)
                 .map(png -> png.bytes);
     }
@@ -89,7 +111,21 @@ final class IconFiles {
                         png(bytes).or(() -> program.convert(svg, SHARP_PIXELS).flatMap(IconFiles::png))));
     }
 
-    private List<Path> candidates(String icon) {
+    private static Optional<Png> scale(Path file) {
+        try {
+            for (int pixels : SCALED_PIXELS) {
+                Optional<Png> scaled = png(PngScaler.scale(file, pixels));
+                if (scaled.isPresent()) {
+                    return scaled;
+                }
+            }
+        } catch (IOException e) {
+            LOG.info("could not scale icon {}: {}", file, e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    private List<Path> ownFiles(String icon) {
         if (icon.startsWith("/")) {
             return Files.isRegularFile(Path.of(icon)) ? List.of(Path.of(icon)) : List.of();
         }
@@ -100,8 +136,8 @@ final class IconFiles {
         return file.toString().endsWith(".svg") || file.toString().endsWith(".svgz");
     }
 
-    private static boolean isSmallPng(Path file) {
-        return file.toString().endsWith(".png") && file.toFile().length() <= Icon.MAX_BYTES;
+    private static boolean isPng(Path file) {
+        return file.toString().endsWith(".png") && file.toFile().length() <= MAX_FILE_BYTES;
     }
 
     private static Optional<Png> readPng(Path file) {

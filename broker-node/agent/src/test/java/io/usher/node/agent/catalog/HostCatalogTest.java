@@ -3,6 +3,8 @@ package io.usher.node.agent.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.proto.v1.ApplicationAnswer.Entry;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +44,8 @@ class HostCatalogTest {
             edit --zoom 100%% %%f => edit --zoom 100% %f
             "edit" "two words" "" => edit 'two words' ''
             edit a\\sb => edit a b
+            edit https://wiki.example/Team%20Pages/%c3%a4%D0%9F => edit https://wiki.example/Team%20Pages/%c3%a4%D0%9F
+            edit --app=https://wiki.example/a%%20b?q=%u => edit '--app=https://wiki.example/a%20b?q='
             edit 'legacy quotes' => edit 'legacy quotes'
             edit a;b $HOME * => edit 'a;b' '$HOME' '*'
             edit run --file-forwarding org.gimp.GIMP @@u %U @@ => edit run --file-forwarding org.gimp.GIMP
@@ -86,6 +92,53 @@ class HostCatalogTest {
         write("usr/applications/good.desktop", EDITOR + "TryExec=edit\nNoDisplay=false");
 
         assertThat(catalog().entries()).extracting(Entry::getId).containsExactly("good");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", textBlock = """
+            Exec=edit --zoom 100% => Exec has an unknown field code; write %% for a percent sign
+            Exec=gone => its program is not installed
+            Type=application => it has no [Desktop Entry] group with Type=Application
+            """)
+    void saysWhyItSkipsAFileUnlessThatIsHiddenOnPurpose(String line, String reason) throws IOException {
+        write("usr/applications/bad.desktop", EDITOR + line);
+        write("usr/applications/hidden.desktop", EDITOR + "NoDisplay=true\n" + line);
+
+        assertThat(catalog().skipped())
+                .extracting(file -> file.getId() + ": " + file.getReason())
+                .containsExactly("bad: " + reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {128, 512, 1100})
+    void scalesALargePngUntilItFits(int width) throws IOException {
+        BufferedImage noise = new BufferedImage(width, width / 2, BufferedImage.TYPE_INT_ARGB);
+        int[] reds = new Random(1)
+                .ints((long) width * width)
+                .map(bits -> bits | 0xc0c00000)
+                .toArray();
+        noise.setRGB(width / 8, 0, width * 3 / 4, width / 2, reds, 0, width);
+        ImageIO.write(noise, "png", write("usr/pixmaps/edit.png", "").toFile());
+        write("usr/applications/a.desktop", EDITOR);
+
+        assertThat(catalog().entries().get(0).getHasIcon()).isTrue();
+        byte[] png = catalog().icon("a").orElseThrow();
+        BufferedImage icon = ImageIO.read(new ByteArrayInputStream(png));
+        assertThat(png.length).isLessThanOrEqualTo(16 << 10);
+        assertThat(icon.getWidth()).isBetween(64, 128).isEqualTo(2 * icon.getHeight());
+        assertThat(icon.getRGB(0, 0) >>> 24).as("opacity of the margin").isZero();
+        assertThat((icon.getRGB(30, 15) >> 16) & 0xff).as("red").isGreaterThanOrEqualTo(0xc0);
+    }
+
+    @Test
+    void takesAnIconFromADesktopsThemeIfTheApplicationHasNone() throws IOException {
+        write("usr/applications/a.desktop", EDITOR);
+        png("usr/icons/Tango/128x128/apps/edit.png", 128, 100);
+        assertThat(catalog().entries().get(0).getHasIcon()).isTrue();
+        assertThat(iconWidth()).contains(128);
+
+        png("usr/pixmaps/edit.png", 48, 100);
+        assertThat(iconWidth()).contains(48);
     }
 
     @Test

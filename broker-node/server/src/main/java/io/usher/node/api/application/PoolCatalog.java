@@ -1,12 +1,15 @@
 package io.usher.node.api.application;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.Deadline;
 import io.usher.node.wire.ApplicationLists;
+import io.usher.proto.v1.ApplicationAnswer;
 import io.usher.proto.v1.ApplicationAnswer.Entry;
+import io.usher.proto.v1.ApplicationAnswer.Skipped;
 import io.usher.proto.v1.ApplicationQuestion;
 import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListInstalledApplicationsResponse;
@@ -40,7 +43,7 @@ record PoolCatalog(HostSurvey survey) {
             .build();
 
     /** Hosts with the same applications, in order of id, and the one that sent the list. */
-    private record Group(List<HostId> hosts, HostId source, Map<String, Entry> entries) {}
+    private record Group(List<HostId> hosts, HostId source, Map<String, Entry> entries, List<Skipped> skipped) {}
 
     CompletionStage<ListInstalledApplicationsResponse.Builder> list(List<Host> hosts, Deadline deadline) {
         return survey.askAll(hosts, DIGEST, share(deadline, 2)).thenCompose(digests -> {
@@ -81,29 +84,35 @@ record PoolCatalog(HostSurvey survey) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         HostId source = hosts.get(attempt);
-        return pages(source, List.of(), share(deadline, attemptsLeft)).thenCompose(entries -> {
-            if (entries.stream().allMatch(ApplicationLists::isValid)
-                    && ApplicationLists.digest(entries).equals(digest)) {
-                Map<String, Entry> byId = entries.stream()
-                        .collect(Collectors.toMap(Entry::getId, entry -> entry, (first, second) -> first));
-                return CompletableFuture.completedFuture(Optional.of(new Group(hosts, source, byId)));
-            }
-            return read(digest, hosts, attempt + 1, deadline);
-        });
+        return pages(source, ApplicationAnswer.getDefaultInstance(), share(deadline, attemptsLeft))
+                .thenCompose(list -> {
+                    List<Entry> entries = list.getEntriesList();
+                    if (entries.stream().allMatch(ApplicationLists::isValid)
+                            && ApplicationLists.digest(entries).equals(digest)) {
+                        Map<String, Entry> byId = entries.stream()
+                                .collect(Collectors.toMap(Entry::getId, entry -> entry, (first, second) -> first));
+                        return CompletableFuture.completedFuture(
+                                Optional.of(new Group(hosts, source, byId, list.getSkippedList())));
+                    }
+                    return read(digest, hosts, attempt + 1, deadline);
+                });
     }
 
     /** Returns as much as the host sends within the limits. The digest shows whether that is all. */
-    private CompletionStage<List<Entry>> pages(HostId host, List<Entry> before, Deadline deadline) {
+    private CompletionStage<ApplicationAnswer> pages(HostId host, ApplicationAnswer before, Deadline deadline) {
+        int known = before.getEntriesCount();
         ApplicationQuestion question =
-                ApplicationQuestion.newBuilder().setListFrom(before.size()).build();
-        return survey.ask(host, question, deadline).thenCompose(page -> {
-            List<Entry> entries = Stream.concat(
-                            before.stream(), page.stream().flatMap(found -> found.getEntriesList().stream()))
-                    .limit(ApplicationLists.MAX_ENTRIES)
-                    .toList();
-            return entries.size() > before.size() && page.orElseThrow().getMore()
-                    ? pages(host, entries, deadline)
-                    : CompletableFuture.completedFuture(entries);
+                ApplicationQuestion.newBuilder().setListFrom(known).build();
+        return survey.ask(host, question, deadline).thenCompose(answer -> {
+            ApplicationAnswer page = answer.orElse(ApplicationAnswer.getDefaultInstance());
+            ApplicationAnswer list = before.toBuilder()
+                    .addAllEntries(Iterables.limit(page.getEntriesList(), ApplicationLists.MAX_ENTRIES - known))
+                    .addAllSkipped(Iterables.limit(
+                            page.getSkippedList(), ApplicationLists.MAX_SKIPPED - before.getSkippedCount()))
+                    .build();
+            return list.getEntriesCount() > known && page.getMore()
+                    ? pages(host, list, deadline)
+                    : CompletableFuture.completedFuture(list);
         });
     }
 
@@ -128,7 +137,23 @@ record PoolCatalog(HostSurvey survey) {
                 .setUnansweredHosts(HostSamples.of(Stream.concat(digests.unanswered().stream(), unread.stream())
                         .toList()))
                 .setUnsupportedHosts(HostSamples.of(digests.unsupported()))
-                .addAllWarnings(warnings(digests, unread, ids.size()));
+                .addAllWarnings(warnings(digests, unread, ids.size()))
+                .addAllWarnings(skippedFiles(groups));
+    }
+
+    /** Names each problem once, with one of the hosts that have it. */
+    private static List<String> skippedFiles(List<Group> groups) {
+        Map<Skipped, HostId> hosts = new LinkedHashMap<>();
+        for (Group group : groups) {
+            for (Skipped file : group.skipped()) {
+                hosts.putIfAbsent(ApplicationLists.skipped(file.getId(), file.getReason()), group.source());
+            }
+        }
+        return hosts.entrySet().stream()
+                .limit(ApplicationLists.MAX_SKIPPED)
+                .map(file -> "\"" + file.getKey().getId() + "\" is not listed on host " + file.getValue() + ": "
+                        + file.getKey().getReason() + ".")
+                .toList();
     }
 
     private static List<String> warnings(HostSurvey.Result digests, List<HostId> unread, int applications) {

@@ -3,6 +3,7 @@ import { link } from "./address.js";
 import { ask, now } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, state, table } from "./dom.js";
+import { checkPrograms, programProblem } from "./missing-programs.js";
 import { edit, groupsOf, publish, withdraw } from "./publish.js";
 import { count, id, plain, word } from "./words.js";
 
@@ -14,7 +15,10 @@ const COLUMNS = [
     cell: ({ name, displayName }) => [bdi(displayName || id(name)), displayName && element("small", null, id(name))]
   },
   { head: "Kind", cell: ({ kind }) => plain(kind, "KIND_") },
-  { head: "State", cell: (row) => state(LEVELS[row.state] ?? "notice", word("Resource.State", row.state)) },
+  {
+    head: "State",
+    cell: (row) => programProblem(row) ?? state(LEVELS[row.state] ?? "notice", word("Resource.State", row.state))
+  },
   {
     head: "Pools",
     cell: ({ pools }) =>
@@ -34,10 +38,12 @@ addEventListener("changed", () => {
 
 export async function read(choice, site, before) {
   if (before?.pages > 1 && now() - before.time < KEPT && before.time > lastChange + SETTLING) {
+    checkPrograms(before.resources);
     return before;
   }
   const time = now();
   const [listed, { folders }] = await Promise.all([readAll(), ask("FolderService/ListFolders", { pageSize: 1000 })]);
+  checkPrograms(listed.resources);
   return { ...listed, folders, time };
 }
 

@@ -126,7 +126,7 @@ export const WORDS = {
   },
   "Resource.State": {
     "STATE_UNSPECIFIED": "unknown",
-    "STATE_ENABLED": "available",
+    "STATE_ENABLED": "enabled",
     "STATE_DISABLED": "hidden",
     "STATE_MAINTENANCE": "in maintenance"
   },
