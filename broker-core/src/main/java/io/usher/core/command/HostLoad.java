@@ -19,6 +19,7 @@ import java.util.OptionalInt;
  * @param startingMilliseats as in {@link Load#startingMilliseats}
  * @param processors as in {@link Load#processors}
  * @param draining as in {@link Load#draining}
+ * @param logins as in {@link Load#logins}
  */
 public record HostLoad(
         HostId host,
@@ -30,13 +31,15 @@ public record HostLoad(
         List<CounterReading> custom,
         @AddedLater(level = 2) OptionalInt startingMilliseats,
         @AddedLater(level = 2) int processors,
-        @AddedLater(level = 4) boolean draining) {
+        @AddedLater(level = 4) boolean draining,
+        @AddedLater(level = 5) int logins) {
 
     public HostLoad {
         custom = List.copyOf(custom);
         Load.requireRanges(cpuPermille, memoryUsedBytes, memoryTotalBytes, custom);
         startingMilliseats.ifPresent(Load::requireStarting);
         Load.requireProcessors(processors);
+        Load.requireLogins(logins);
     }
 
     /** Without custom counters, and without fields that only later releases report. */
@@ -57,6 +60,7 @@ public record HostLoad(
                 List.of(),
                 OptionalInt.empty(),
                 0,
-                false);
+                false,
+                0);
     }
 }

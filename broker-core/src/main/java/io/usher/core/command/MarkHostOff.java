@@ -5,7 +5,8 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 
 /**
- * Reports that the machine of a lost host is off. A host with sessions stays lost: its users have lost them.
+ * Reports that the machine of a lost host is off, or one that had failed to stop. A host with sessions stays lost: its
+ * users have lost them.
  *
  * @param order of the host's power when the driver was asked
  */

@@ -30,6 +30,9 @@ public record ReportLoads(List<HostLoad> loads) implements Command {
 
     @Override
     public FeatureLevel needs() {
+        if (loads.stream().anyMatch(load -> load.logins() > 0)) {
+            return FeatureLevel.REVISED_POWER;
+        }
         if (loads.stream().anyMatch(HostLoad::draining)) {
             return DRAINING;
         }

@@ -10,13 +10,16 @@ import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.SeatCostLearned;
 import io.usher.core.event.HostChange;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.SettledLoad;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
+import io.usher.core.model.power.LoadCeiling;
 import io.usher.core.placement.Candidate;
 import io.usher.core.placement.Settling;
 import io.usher.core.state.BrokerView;
@@ -74,13 +77,23 @@ final class LoadDecider {
                 report.custom(),
                 report.startingMilliseats(),
                 report.processors(),
-                report.draining());
-        HostStatus status = host.status().withLoad(load, settled(host));
+                report.draining(),
+                report.logins(),
+                Optional.empty());
+        HostStatus status = host.status().withLoad(withOverload(host, load), settled(host));
         // A session that has just ended may still show, until the next report. Sessions of the first release do not
         // count.
         boolean isIdle = load.startingMilliseats().equals(OptionalInt.of(0))
                 && view.seats(host.id()).taken() == 0;
         return isIdle ? status.withIdle(Optional.of(load)) : status;
+    }
+
+    private Load withOverload(Host host, Load load) {
+        PoolSettings pool = view.pool(host.pool()).orElseThrow().settings();
+        return pool.powerPolicy().autoscale() && view.featureLevel().covers(FeatureLevel.REVISED_POWER)
+                ? load.withOverloadedSince(
+                        LoadCeiling.overloadedSince(host.status().load(), load, pool.counters(), context.now()))
+                : load;
     }
 
     /** The result of earlier reports. Reports of the first release do not include starting sessions. */

@@ -126,6 +126,11 @@ final class ScheduleDecider {
                     "step",
                     command.step());
         }
+        if (schedule.isWaking()) {
+            return view.isAwaitingMachines(schedule, context.now())
+                    ? notDue(schedule, schedule.wakeDeadline())
+                    : changed(schedule, new ScheduleBatches(view, context).afterWaking(schedule));
+        }
         if (!schedule.isAwaitingBatch()) {
             return runStep(schedule, command);
         }
@@ -142,6 +147,9 @@ final class ScheduleDecider {
             return notDue(schedule, due);
         }
         ScheduleProgress done = progress(schedule, command);
+        if (done.batch().filter(ScheduleBatch::waking).isPresent()) {
+            return changed(schedule, done.upTo(0, false));
+        }
         if (isTooLate(schedule, start, step)) {
             return changed(schedule, done.interrupted());
         }

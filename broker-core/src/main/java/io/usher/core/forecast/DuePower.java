@@ -1,8 +1,11 @@
 package io.usher.core.forecast;
 
 import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.power.PowerChanges;
 import io.usher.core.decide.power.PowerReview;
+import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.power.UtcOffset;
 import io.usher.core.state.BrokerView;
 import java.util.List;
@@ -26,5 +29,10 @@ public final class DuePower {
                 .map(zone -> new UtcOffset(zone, offsetSeconds.applyAsInt(zone)))
                 .toList());
         return PowerReview.isDue(view, now, review) ? List.of(review) : List.of();
+    }
+
+    /** Whether the primary should ask the host's driver if its machine is off. */
+    public static boolean needsProbe(BrokerView view, Host host, LogTime now) {
+        return new PowerChanges(view, LogPosition.NONE, now).needsProbe(host);
     }
 }

@@ -8,11 +8,13 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.FoundSite;
+import io.usher.core.command.HostLoad;
 import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.command.ReportLoads;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.command.UpdateHost;
@@ -23,6 +25,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
@@ -149,6 +152,8 @@ final class SimulatedPool {
     private void register(int minute, HostId id) {
         require(minute, new RegisterHost(id, POOL, "boot-" + minute, id + ":3389", HostSettings.DEFAULTS));
         report(minute, id, List.of());
+        HostIncarnation incarnation = view().host(id).orElseThrow().incarnation();
+        require(minute, new ReportLoads(List.of(new HostLoad(id, incarnation, 0, 0, 0, view().applied()))));
     }
 
     private void require(int minute, Command command) {

@@ -1,9 +1,11 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.ScoreTerms;
@@ -15,12 +17,15 @@ public final class HostEvaluation {
     private HostEvaluation() {}
 
     /** The host's verdict, with its score when it may take a session. */
-    public static CandidateVerdict of(Candidate candidate, PoolSettings settings) {
+    public static CandidateVerdict of(Candidate candidate, PoolSettings settings, FeatureLevel level) {
         Verdict verdict = filter(candidate, settings, settings.dedication().isOn());
         if (!verdict.isPlaceable()) {
             return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
         }
-        PlacementMethod method = PlacementMethod.of(settings.methodInEffect());
+        if (verdict == Verdict.ELIGIBLE && settings.powerPolicy().autoscale()) {
+            verdict = underAutoPower(candidate.host());
+        }
+        PlacementMethod method = PlacementMethod.of(settings.methodInEffect(level));
         ScoreTerms terms = method.terms(candidate, settings);
         return new CandidateVerdict(candidate.id(), verdict, method.score(terms), terms);
     }
@@ -87,5 +92,12 @@ public final class HostEvaluation {
 
     private static boolean isClean(Host host) {
         return host.power().filter(power -> power.use() == MachineUse.CLEAN).isPresent();
+    }
+
+    private static Verdict underAutoPower(Host host) {
+        if (host.status().load().overloadedSince().isPresent()) {
+            return Verdict.OVERLOADED;
+        }
+        return host.power().filter(HostPower::surplus).isPresent() ? Verdict.SURPLUS : Verdict.ELIGIBLE;
     }
 }

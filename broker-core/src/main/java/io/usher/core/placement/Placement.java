@@ -1,7 +1,7 @@
 package io.usher.core.placement;
 
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.VerdictCount;
@@ -29,9 +29,8 @@ public record Placement(Optional<HostId> chosen, List<CandidateVerdict> candidat
      *
      * @param cursor the host that was chosen last in the pool
      */
-    public static Placement search(PoolSettings settings, Ranking ranking, Optional<HostId> cursor) {
-        List<CandidateVerdict> candidates =
-                PlacementMethod.of(settings.methodInEffect()).choose(ranking, cursor, Decision.MAX_CANDIDATES);
+    public static Placement search(BalancingMethod method, Ranking ranking, Optional<HostId> cursor) {
+        List<CandidateVerdict> candidates = PlacementMethod.of(method).choose(ranking, cursor, Decision.MAX_CANDIDATES);
         Optional<HostId> chosen = candidates.isEmpty()
                 ? Optional.empty()
                 : Optional.of(candidates.get(0).host());

@@ -9,10 +9,10 @@ import java.util.Optional;
 /** The current ranking of the hosts of one pool, kept up to date so that choosing costs O(log hosts). */
 public interface Ranking {
 
-    /** Available hosts, by score and then by id, demoted ones last, up to the limit. */
+    /** Available hosts, by verdict, score and id, up to the limit. */
     List<CandidateVerdict> best(int limit);
 
-    /** Available hosts, in the order of ids after the given one, demoted ones last, up to the limit. */
+    /** Available hosts, by verdict and then in the order of ids after the given one, up to the limit. */
     List<CandidateVerdict> after(Optional<HostId> cursor, int limit);
 
     /** Unavailable hosts, in order of id, up to the limit. */

@@ -21,6 +21,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
 import io.usher.core.model.pool.UsageHistory;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -292,5 +293,17 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return schedule.progress().batch().filter(ScheduleBatch::interrupted).isPresent()
                 || !schedule.batchDeadline().isAfter(time)
                 || awaitedHosts(schedule).isEmpty();
+    }
+
+    /** Whether a rolling schedule waits for machines that have neither started nor failed. */
+    default boolean isAwaitingMachines(Schedule schedule, LogTime time) {
+        return schedule.isWaking()
+                && schedule.wakeDeadline().isAfter(time)
+                && hostsOf(
+                                schedule.settings().pool(),
+                                schedule.progress().batch().orElseThrow())
+                        .stream()
+                        .map(Host::powerState)
+                        .anyMatch(state -> state != PowerState.ON && state != PowerState.FAILED);
     }
 }

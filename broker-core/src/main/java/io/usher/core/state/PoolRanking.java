@@ -39,8 +39,7 @@ final class PoolRanking implements Ranking {
     private final FeatureLevel level;
     private final Bindings bindings;
     private final Places places = new Places();
-    private final NavigableMap<HostId, Place> eligible = new TreeMap<>();
-    private final NavigableMap<HostId, Place> demoted = new TreeMap<>();
+    private final Map<Verdict, NavigableMap<HostId, Place>> placeable = new EnumMap<>(Verdict.class);
     private final NavigableMap<HostId, Place> rejected = new TreeMap<>();
     private final NavigableSet<Place> byScore = new TreeSet<>();
     // By the labels that their hosts carry, the one that was unused for the longest time first.
@@ -71,6 +70,7 @@ final class PoolRanking implements Ranking {
         this.siteHosts = siteHosts;
         this.level = level;
         this.bindings = bindings;
+        Verdict.PLACEABLE.forEach(verdict -> placeable.put(verdict, new TreeMap<>()));
         this.latestInEffect = EffectiveHostPolicy.of(latestOwn, pool.settings().hosts(), siteHosts);
     }
 
@@ -101,7 +101,7 @@ final class PoolRanking implements Ranking {
                 seatCost,
                 bound,
                 failsOpen);
-        CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings());
+        CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings(), level);
         Optional<Place> place = placeOf(host.id());
         if (place.isPresent() && place.get().standing().verdict() == standing.verdict()) {
             score(place.get(), standing);
@@ -191,11 +191,7 @@ final class PoolRanking implements Ranking {
     }
 
     private NavigableMap<HostId, Place> table(Verdict verdict) {
-        return switch (verdict) {
-            case ELIGIBLE -> eligible;
-            case DEMOTED -> demoted;
-            default -> rejected;
-        };
+        return placeable.getOrDefault(verdict, rejected);
     }
 
     @Override
@@ -205,9 +201,11 @@ final class PoolRanking implements Ranking {
 
     @Override
     public List<CandidateVerdict> after(Optional<HostId> cursor, int limit) {
-        List<CandidateVerdict> inTurn = inTurn(eligible, cursor, limit);
-        if (!demoted.isEmpty()) {
-            inTurn.addAll(inTurn(demoted, cursor, limit - inTurn.size()));
+        List<CandidateVerdict> inTurn = new ArrayList<>(limit);
+        for (Verdict verdict : Verdict.PLACEABLE) {
+            if (!table(verdict).isEmpty()) {
+                inTurn.addAll(inTurn(table(verdict), cursor, limit - inTurn.size()));
+            }
         }
         return inTurn;
     }

@@ -68,7 +68,7 @@ final class DecisionsCanBeReplayed implements Invariant {
         return isPlaceable ? List.of(DecisionRule.PLACED) : List.of(DecisionRule.NO_SEAT, DecisionRule.QUEUED);
     }
 
-    /** Those that are not demoted first, then by score, then by name; a pool that goes round says its order itself. */
+    /** By verdict, then by score, then by name; a pool that goes round says its order itself. */
     private static Optional<HostId> chosen(Decision decision) {
         List<CandidateVerdict> placeable = decision.candidates().stream()
                 .filter(candidate -> isPlaceable(candidate.verdict()))
@@ -78,7 +78,7 @@ final class DecisionsCanBeReplayed implements Invariant {
         }
         return placeable.stream()
                 .min(Comparator.<CandidateVerdict>comparingInt(
-                                candidate -> candidate.verdict() == Verdict.DEMOTED ? 1 : 0)
+                                candidate -> NaivePlacement.BEST_FIRST.indexOf(candidate.verdict()))
                         .thenComparingLong(CandidateVerdict::score)
                         .thenComparing(CandidateVerdict::host))
                 .map(CandidateVerdict::host);
@@ -96,7 +96,7 @@ final class DecisionsCanBeReplayed implements Invariant {
             // With several pools the candidates of earlier ones were compared by another method; at best they are
             // demoted.
             boolean isOfLastPool =
-                    candidate.verdict() == Verdict.ELIGIBLE || decision.pools().size() < 2;
+                    candidate.verdict() != Verdict.DEMOTED || decision.pools().size() < 2;
             if (isPlaceable(candidate.verdict()) && isOfLastPool) {
                 assertThat(candidate.score()).as("%s", candidate).isEqualTo(isDeepest ? -score : score);
             }
@@ -104,6 +104,6 @@ final class DecisionsCanBeReplayed implements Invariant {
     }
 
     private static boolean isPlaceable(Verdict verdict) {
-        return verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
+        return NaivePlacement.BEST_FIRST.contains(verdict);
     }
 }

@@ -84,7 +84,7 @@ final class DecisionsTellEverything implements Invariant {
                 counts.merge(Verdict.UNSUITABLE, others, Integer::sum);
             }
             boolean isFailingEnough = !Recount.decidesAnew(t.before()) && counts.containsKey(Verdict.DEMOTED);
-            if (counts.containsKey(Verdict.ELIGIBLE) || isFailingEnough) {
+            if (suitable.stream().anyMatch(Found::isSound) || isFailingEnough) {
                 break;
             }
         }
@@ -118,7 +118,7 @@ final class DecisionsTellEverything implements Invariant {
      * first pool with a host whose logons fail, where no pool had a better one.
      */
     private static List<Found> candidates(List<List<Found>> ofEach) {
-        boolean isAnySound = ofEach.stream().flatMap(List::stream).anyMatch(host -> host.verdict() == Verdict.ELIGIBLE);
+        boolean isAnySound = ofEach.stream().flatMap(List::stream).anyMatch(Found::isSound);
         int enough = 0;
         while (enough < ofEach.size() && ofEach.get(enough).stream().noneMatch(Found::mayTakeTheSession)) {
             enough++;

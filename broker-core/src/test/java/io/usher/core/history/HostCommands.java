@@ -96,7 +96,8 @@ final class HostCommands {
                                 ? OptionalInt.of(chance.percent(50) ? 0 : chance.between(0, 3_000))
                                 : OptionalInt.empty(),
                         starting ? chance.oneOf(List.of(0, 1, 8, 64)) : 0,
-                        view.featureLevel().covers(ReportLoads.DRAINING) && chance.percent(5)));
+                        view.featureLevel().covers(ReportLoads.DRAINING) && chance.percent(5),
+                        view.featureLevel().covers(FeatureLevel.REVISED_POWER) && chance.percent(5) ? 1 : 0));
             }
         }
         return new ReportLoads(loads);

@@ -164,7 +164,7 @@ final class NaiveAssignment {
                 .toList();
         // In a site of the first release one whose logons fail came before the next pool.
         Optional<Found> placed = best.stream()
-                .filter(found -> !Recount.decidesAnew(image) || found.verdict() == Verdict.ELIGIBLE)
+                .filter(found -> !Recount.decidesAnew(image) || found.isSound())
                 .findFirst()
                 .or(() -> best.stream().findFirst());
         if (placed.isPresent()) {

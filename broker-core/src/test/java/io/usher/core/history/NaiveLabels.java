@@ -27,14 +27,17 @@ final class NaiveLabels {
      */
     static List<Found> search(StateImage image, PoolId pool, Resource resource, AssignSession command) {
         List<Found> suitable = suitable(image, pool, resource, command.user());
-        boolean isAnySound = suitable.stream().anyMatch(found -> found.verdict() == Verdict.ELIGIBLE);
+        boolean isAnySound = suitable.stream().anyMatch(Found::isSound);
+        boolean isAnyBelowCeiling =
+                suitable.stream().anyMatch(found -> found.isSound() && found.verdict() != Verdict.OVERLOADED);
         boolean mustBeSound = isAnySound && Recount.decidesAnew(image);
         for (Label preferred : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()
                     .filter(found -> labels(image, found.host()).contains(preferred))
                     .toList();
             if (better.stream()
-                    .filter(found -> !mustBeSound || found.verdict() == Verdict.ELIGIBLE)
+                    .filter(found -> !mustBeSound || found.isSound())
+                    .filter(found -> !isAnyBelowCeiling || found.verdict() != Verdict.OVERLOADED)
                     .anyMatch(Found::mayTakeTheSession)) {
                 return numbered(image, pool, better);
             }
@@ -80,7 +83,7 @@ final class NaiveLabels {
 
     /** In a pool that goes round, the score is the place among those that are left. */
     private static List<Found> numbered(StateImage image, PoolId pool, List<Found> hosts) {
-        if (Recount.pool(image, pool).settings().methodInEffect() != BalancingMethod.ROUND_ROBIN) {
+        if (Recount.method(image, Recount.pool(image, pool).settings()) != BalancingMethod.ROUND_ROBIN) {
             return hosts;
         }
         List<Found> numbered = new ArrayList<>();

@@ -66,7 +66,7 @@ final class NaiveLaunches {
     static Verdict forUser(StateImage image, UserName user, HostId host, Verdict verdict) {
         boolean isBlocked = blocking(image, user).stream()
                 .anyMatch(session -> session.host().equals(host));
-        return isBlocked && (verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED) ? Verdict.HAS_SESSION : verdict;
+        return isBlocked && NaivePlacement.BEST_FIRST.contains(verdict) ? Verdict.HAS_SESSION : verdict;
     }
 
     /** The same hosts for one user: the available ones in their order, then the others in order of id. */

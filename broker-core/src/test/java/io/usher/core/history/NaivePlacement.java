@@ -32,34 +32,42 @@ import java.util.stream.LongStream;
 /** The choice of a host as the documents tell it, host by host, without any index or incremental state. */
 final class NaivePlacement {
 
+    static final List<Verdict> BEST_FIRST =
+            List.of(Verdict.ELIGIBLE, Verdict.SURPLUS, Verdict.OVERLOADED, Verdict.DEMOTED);
+
     private NaivePlacement() {}
 
     /** One host as it was found. */
     record Found(HostId host, Verdict verdict, long score) {
 
         boolean mayTakeTheSession() {
-            return verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
+            return BEST_FIRST.contains(verdict);
+        }
+
+        boolean isSound() {
+            return mayTakeTheSession() && verdict != Verdict.DEMOTED;
         }
     }
 
     /** The hosts of a pool: those that may take a session in order of choice, then the others in order of id. */
     static List<Found> search(StateImage image, PoolId id) {
         Pool pool = Recount.pool(image, id);
-        List<Found> eligible = new ArrayList<>();
-        List<Found> demoted = new ArrayList<>();
+        List<Found> available = new ArrayList<>();
         List<Found> rejected = new ArrayList<>();
         for (Host host : Recount.hosts(image, id)) {
-            Verdict verdict = verdict(image, host);
-            if (verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED) {
-                List<Found> placeable = verdict == Verdict.DEMOTED ? demoted : eligible;
-                placeable.add(new Found(host.id(), verdict, score(image, host, pool.settings())));
+            Verdict verdict = underAutoPower(verdict(image, host), host, pool);
+            if (BEST_FIRST.contains(verdict)) {
+                available.add(new Found(host.id(), verdict, score(image, host, pool.settings())));
             } else {
                 rejected.add(new Found(host.id(), verdict, 0));
             }
         }
         List<Found> ordered = new ArrayList<>();
-        for (List<Found> placeable : List.of(eligible, demoted)) {
-            if (pool.settings().methodInEffect() == BalancingMethod.ROUND_ROBIN) {
+        for (Verdict verdict : BEST_FIRST) {
+            List<Found> placeable = available.stream()
+                    .filter(found -> found.verdict() == verdict)
+                    .toList();
+            if (Recount.method(image, pool.settings()) == BalancingMethod.ROUND_ROBIN) {
                 inTurn(placeable, cursor(image, id), ordered);
             } else {
                 ordered.addAll(lowestFirst(placeable));
@@ -67,6 +75,16 @@ final class NaivePlacement {
         }
         ordered.addAll(rejected);
         return ordered;
+    }
+
+    private static Verdict underAutoPower(Verdict verdict, Host host, Pool pool) {
+        if (verdict != Verdict.ELIGIBLE || !pool.settings().powerPolicy().autoscale()) {
+            return verdict;
+        }
+        if (host.status().load().overloadedSince().isPresent()) {
+            return Verdict.OVERLOADED;
+        }
+        return host.power().map(HostPower::surplus).orElse(false) ? Verdict.SURPLUS : verdict;
     }
 
     private static Verdict verdict(StateImage image, Host host) {
@@ -133,7 +151,7 @@ final class NaivePlacement {
 
     private static long score(StateImage image, Host host, PoolSettings settings) {
         long taken = Recount.taken(image, host.id());
-        return switch (settings.methodInEffect()) {
+        return switch (Recount.method(image, settings)) {
             case RESOURCE_BASED -> ratios(image, host, settings);
             case ROUND_ROBIN -> 0;
             case LEAST_SESSIONS -> 100_000_000L * taken / Recount.weight(image, host);

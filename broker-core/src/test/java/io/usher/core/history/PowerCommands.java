@@ -2,13 +2,18 @@ package io.usher.core.history;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.HostLoad;
 import io.usher.core.command.MarkHostOff;
 import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.ReportLoads;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.command.UpdatePool;
+import io.usher.core.decide.power.PowerReview;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
@@ -30,6 +35,8 @@ import java.util.Optional;
 /** Machines and power policies, and what primaries and drivers report, in time or late. */
 final class PowerCommands {
 
+    private static final ReviewPower REVIEW = new ReviewPower(List.of(new UtcOffset("west", -3_600)));
+
     private final Chance chance;
 
     PowerCommands(Chance chance) {
@@ -39,17 +46,27 @@ final class PowerCommands {
     Command next(BrokerView view) {
         List<Host> powered =
                 view.hosts().stream().filter(host -> host.power().isPresent()).toList();
-        int kind = chance.between(1, 20);
-        if (kind <= 3 || powered.isEmpty()) {
+        if (!view.featureLevel().covers(FeatureLevel.POWER) && chance.percent(30)) {
+            return new RaiseFeatureLevel(chance.percent(70) ? FeatureLevel.REVISED_POWER : FeatureLevel.POWER);
+        }
+        if (PowerReview.isDue(view, view.now(), REVIEW) && chance.percent(40)) {
+            return REVIEW;
+        }
+        int kind = chance.between(1, 24);
+        if (kind <= 3 || (powered.size() < 3 && kind <= 12) || powered.isEmpty()) {
             return giveMachine(view);
         }
-        if (kind == 4) {
-            return givePolicy(view);
+        if (kind == 4 || kind == 21 || kind == 22) {
+            return givePolicy(view, chance.oneOf(powered).pool());
         }
         if (kind <= 9) {
-            return new ReviewPower(List.of(new UtcOffset("west", -3_600)));
+            return REVIEW;
         }
         Host host = chance.oneOf(powered);
+        if (kind > 22) {
+            return new ReportLoads(List.of(
+                    new HostLoad(host.id(), host.incarnation(), chance.between(750, 1000), 0, 0, view.applied())));
+        }
         if (kind <= 13) {
             return new ControlHostPower(host.id(), chance.oneOf(List.of(PowerAction.values())));
         }
@@ -69,8 +86,7 @@ final class PowerCommands {
         return new UpdateHost(id, Optional.empty(), settings.withMachine(Optional.of(machine)));
     }
 
-    private Command givePolicy(BrokerView view) {
-        PoolId id = chance.oneOf(Names.USED_POOLS);
+    private Command givePolicy(BrokerView view, PoolId id) {
         PowerPolicy policy = new PowerPolicy(
                 chance.percent(70),
                 chance.between(0, 1),

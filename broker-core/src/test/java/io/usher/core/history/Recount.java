@@ -3,12 +3,15 @@ package io.usher.core.history;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -176,5 +179,9 @@ final class Recount {
 
     static List<Host> hosts(StateImage image, PoolId pool) {
         return image.hosts().stream().filter(host -> host.pool().equals(pool)).toList();
+    }
+
+    static BalancingMethod method(StateImage image, PoolSettings settings) {
+        return settings.methodInEffect(image.site().map(Site::featureLevel).orElse(FeatureLevel.FIRST));
     }
 }

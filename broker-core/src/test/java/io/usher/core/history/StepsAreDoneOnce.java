@@ -30,6 +30,14 @@ final class StepsAreDoneOnce implements Invariant {
                 // The end of a batch: see BatchesTakeTurns.
                 continue;
             }
+            if (schedule.isWaking()
+                    || t.before().schedules().stream()
+                            .anyMatch(before -> before.id().equals(schedule.id()) && before.isWaking())) {
+                assertThat(t.outcome().events())
+                        .as("no step runs while machines start")
+                        .containsExactly(event);
+                continue;
+            }
             int batch = schedule.progress().batch().map(ScheduleBatch::number).orElse(0);
             LogTime start = batch > 1 ? schedule.progress().start() : command.occurrence();
             ScheduleStep step = schedule.settings().steps().get(command.step());

@@ -8,12 +8,15 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.ExpireLeases;
+import io.usher.core.command.MarkHostOff;
 import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.Refusal;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportPower;
 import io.usher.core.forecast.DuePower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
@@ -34,7 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** A site at the feature level of power, with a clock, and the machines of its hosts as they really are. */
+/** A site with a clock, and the machines of its hosts as they really are. */
 final class Farm {
 
     private final SortedMap<HostId, Guest> guests = new TreeMap<>();
@@ -43,7 +46,11 @@ final class Farm {
     private long index;
 
     Farm() {
-        tell("FoundSite id=main featureLevel=4");
+        this(FeatureLevel.highest());
+    }
+
+    Farm(FeatureLevel level) {
+        tell("FoundSite id=main featureLevel=" + level);
     }
 
     /** Adds a pool with a desktop of the same name, and running hosts that are named after it and numbered from 1. */
@@ -96,17 +103,20 @@ final class Farm {
         }
     }
 
-    /** Carries out the due action of a host, with a driver that works. */
+    /** Carries out the due action or probe of a host, with a driver that works. */
     void drive(HostId id) {
         HostPower power = power(id.value());
         power.dueAction(now).ifPresent(action -> {
-            if (action != PowerAction.START) {
-                assertThat(apply(new PermitPowerCall(id, power.order(), Duration.ofMinutes(1))))
-                        .isInstanceOf(Answer.class);
+            if (action != PowerAction.START
+                    && apply(new PermitPowerCall(id, power.order(), Duration.ofMinutes(1))) instanceof Refusal) {
+                return;
             }
             guest(id.value()).obey(action);
             apply(new ReportPower(id, power.order(), Optional.empty()));
         });
+        if (!guest(id.value()).isRunning() && DuePower.needsProbe(view(), host(id.value()), now)) {
+            apply(new MarkHostOff(id, power(id.value()).order()));
+        }
     }
 
     /** Reports that the due action of a host has failed. */

@@ -3,11 +3,13 @@ package io.usher.core.power;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.Answer;
+import io.usher.core.command.HostLoad;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.command.ReportLoads;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
@@ -22,6 +24,7 @@ import io.usher.core.model.session.SessionState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -40,6 +43,8 @@ final class Guest {
     private boolean isShuttingDown;
     private Optional<UserName> filesOf = Optional.of(new UserName("installer"));
     private int boots;
+    private int logins;
+    private int memoryPercent = 30;
     private long epoch;
     private int arrivals;
 
@@ -56,6 +61,7 @@ final class Guest {
         }
         // A user whose session was given up while its host was lost has moved to another one.
         assertThat(sessions.keySet()).as("%s is %s", id, UNDER_A_USER).noneMatch(this::isLive);
+        assertThat(logins).as("%s is %s", id, UNDER_A_USER).isZero();
         crash();
         filesOf = filesOf.filter(user -> action != PowerAction.RESET);
     }
@@ -69,6 +75,7 @@ final class Guest {
     void crash() {
         isRunning = false;
         isShuttingDown = false;
+        logins = 0;
         sessions.clear();
     }
 
@@ -83,7 +90,7 @@ final class Guest {
         }
     }
 
-    /** The agent registers and lists the sessions. */
+    /** The agent registers, and reports its sessions and load. */
     void speak() {
         register();
         if (isRunning) {
@@ -92,7 +99,33 @@ final class Guest {
                             || farm.view().session(session).orElseThrow().isLoggingOff());
             farm.apply(new ReportInventory(
                     id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of()));
+            reportLoad();
         }
+    }
+
+    private void reportLoad() {
+        farm.apply(new ReportLoads(List.of(new HostLoad(
+                id,
+                incarnation(),
+                0,
+                (long) memoryPercent << 30,
+                100L << 30,
+                farm.view().applied(),
+                List.of(),
+                OptionalInt.of(0),
+                1,
+                false,
+                logins))));
+    }
+
+    void useMemory(int percent) {
+        memoryPercent = percent;
+        speak();
+    }
+
+    void logInBySsh() {
+        logins++;
+        speak();
     }
 
     void register() {
@@ -129,6 +162,7 @@ final class Guest {
     }
 
     void logOffAll() {
+        logins = 0;
         sessions.clear();
     }
 

@@ -57,7 +57,7 @@ class PowerTest {
     }
 
     @Test
-    void sessionsArePackedAndSpareSeatsAreKept() {
+    void spareSeatsAreKept() {
         farm.pool("p", 3, "maxSessions=2 power={autoscale=true spareSeats=2 stopDelay=600s}")
                 .settle();
         farm.click("anna", "p");
@@ -137,9 +137,9 @@ class PowerTest {
     }
 
     @Test
-    void aSilentAgentCausesNoStopAndEverRarerStarts() {
+    void aSilentAgentCausesEverRarerStarts() {
         farm.pool("p", 1, "power={autoscale=true stopDelay=0s}").settle();
-        farm.accept("UpdatePool id=p power={autoscale=true stopDelay=0s minHosts=1}");
+        farm.accept("UpdatePool id=p power={autoscale=true stopDelay=3600s minHosts=1}");
         List<PowerAction> calls = new ArrayList<>();
         for (int minute = 0; minute < 120; minute++) {
             farm.after(ofMinutes(1)).review();

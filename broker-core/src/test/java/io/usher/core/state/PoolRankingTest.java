@@ -77,9 +77,9 @@ class PoolRankingTest {
         Optional<HostId> cursor = Optional.empty();
         for (int change = 0; change < CHANGES; change++) {
             change(ranking);
-            Placement placement = Placement.search(settings, ranking, cursor);
+            Placement placement = Placement.search(settings.method(), ranking, cursor);
             List<HostId> inOrder = candidates.values().stream()
-                    .filter(candidate -> isPlaceable(HostEvaluation.of(candidate, settings)))
+                    .filter(candidate -> isPlaceable(HostEvaluation.of(candidate, settings, FeatureLevel.highest())))
                     .sorted(DEMOTED_LAST.thenComparing(order(settings, cursor)).thenComparing(BY_ID))
                     .map(Candidate::id)
                     .toList();
@@ -107,7 +107,7 @@ class PoolRankingTest {
         hosts.values().forEach(host -> ranking.update(host, SeatCount.NONE));
         SortedMap<HostId, Integer> taken = new TreeMap<>();
         for (int sessions = 1; sessions <= 2 * 500; sessions++) {
-            HostId chosen = Placement.search(settings, ranking, Optional.empty())
+            HostId chosen = Placement.search(settings.method(), ranking, Optional.empty())
                     .chosen()
                     .orElseThrow();
             int seats = taken.merge(chosen, 1, Integer::sum);
@@ -145,7 +145,8 @@ class PoolRankingTest {
                 walks.add(number);
                 hosts.forEach(host -> narrow.update(host, SeatCount.NONE));
             });
-            assertThat(Placement.search(settings, rack, Optional.empty()).chosen())
+            assertThat(Placement.search(settings.method(), rack, Optional.empty())
+                            .chosen())
                     .contains(new HostId("h" + number));
         };
         List<Integer> asMany =
@@ -190,8 +191,8 @@ class PoolRankingTest {
     private static Comparator<Candidate> order(PoolSettings settings, Optional<HostId> cursor) {
         return switch (settings.method()) {
             case RESOURCE_BASED ->
-                Comparator.comparingLong(
-                        candidate -> HostEvaluation.of(candidate, settings).score());
+                Comparator.comparingLong(candidate -> HostEvaluation.of(candidate, settings, FeatureLevel.highest())
+                        .score());
             case ROUND_ROBIN ->
                 Comparator.comparing(
                         candidate -> cursor.isPresent() && candidate.id().compareTo(cursor.get()) <= 0);

@@ -135,7 +135,7 @@ final class CoreAlgorithm implements Algorithm {
                 List.of(),
                 OptionalInt.of(report.startingMilliseats()),
                 machines.get(report.host()).cores(),
-                false);
+                false, 0);
     }
 
     private int numberOf(HostId id) {

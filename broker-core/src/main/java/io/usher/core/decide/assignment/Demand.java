@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param ownHost the host that is dedicated to the user, who takes no other
  * @param pools that may serve the user, in order of preference
  * @param labels that the host must carry
+ * @param labelSets that the host should carry, the best first
  */
 public record Demand(
         UserName user,
@@ -36,7 +37,8 @@ public record Demand(
         Optional<QueueEntry> place,
         Optional<HostId> ownHost,
         List<PoolId> pools,
-        List<Label> labels) {
+        List<Label> labels,
+        List<List<Label>> labelSets) {
 
     /** Clients that cannot wait must wake a machine too. */
     private static final Duration REFUSAL_COUNTS = Duration.ofSeconds(30);
@@ -85,7 +87,11 @@ public record Demand(
                             place,
                             new DedicatedHostSearch(view, wish).in(pools).map(HostBinding::host),
                             pools.stream().filter(pool -> admits(limits, pool)).toList(),
-                            resource.settings().labels().requiredLabels());
+                            resource.settings().labels().requiredLabels(),
+                            resource.settings()
+                                    .labels()
+                                    .labelSets(view.siteSettings()
+                                            .zoneOf(wish.client().address())));
                 });
     }
 

@@ -126,7 +126,7 @@ record PoolSearch(
             passed.filter(finding -> finding.policy().refuses()).ifPresent(kept::add);
             Optional<Verdict> closed = closed(view, pool.id(), passed, asker.place());
             if (!closed.equals(Optional.of(Verdict.USER_LIMIT))) {
-                method = Optional.of(pool.settings().methodInEffect());
+                method = Optional.of(pool.settings().methodInEffect(view.featureLevel()));
             }
             labels = closed.isPresent() ? labels : meetable(view, pool.id(), asker);
             Placement placement =
@@ -134,7 +134,7 @@ record PoolSearch(
             candidates = joined(placement.candidates(), candidates);
             counts = sum(counts, placement.counts());
             if (pools.size() > 1) {
-                searched.add(finding(pool, placement.counts()));
+                searched.add(finding(view, pool, placement.counts()));
             }
             chosen = placement.chosen().filter(host -> !isFailingLeftOut || !isLastResort(placement));
         }
@@ -164,7 +164,7 @@ record PoolSearch(
 
     /**
      * The first set of labels that an available host carries; without one, the required labels. A host with failing
-     * logons counts only where there is no other: a preference must not prevent logons.
+     * logons or too much load counts only where there is no other: a preference must not prevent logons.
      */
     private static List<Label> meetable(BrokerView view, PoolId pool, Asker asker) {
         List<List<Label>> labelSets = asker.labelSets();
@@ -172,7 +172,8 @@ record PoolSearch(
             return List.of();
         }
         Optional<List<Label>> met = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                ? firstMet(pool, asker, verdict -> verdict == Verdict.ELIGIBLE)
+                ? firstMet(pool, asker, verdict -> verdict == Verdict.ELIGIBLE || verdict == Verdict.SURPLUS)
+                        .or(() -> firstMet(pool, asker, verdict -> verdict == Verdict.OVERLOADED))
                 : Optional.empty();
         return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable))
                 .orElseGet(() -> labelSets.get(labelSets.size() - 1));
@@ -187,8 +188,10 @@ record PoolSearch(
     }
 
     private static Placement place(BrokerView view, Pool pool, List<Label> labels, Asker asker) {
-        Placement placement =
-                Placement.search(pool.settings(), asker.ranking(pool.id(), labels), view.cursor(pool.id()));
+        Placement placement = Placement.search(
+                pool.settings().methodInEffect(view.featureLevel()),
+                asker.ranking(pool.id(), labels),
+                view.cursor(pool.id()));
         return asker.labelSets().isEmpty()
                 ? placement
                 : new Placement(placement.chosen(), placement.candidates(), counts(view, pool.id(), asker));
@@ -248,10 +251,10 @@ record PoolSearch(
         return all.subList(0, Math.min(all.size(), Decision.MAX_CANDIDATES));
     }
 
-    private static PoolFinding finding(Pool pool, List<VerdictCount> found) {
+    private static PoolFinding finding(BrokerView view, Pool pool, List<VerdictCount> found) {
         return new PoolFinding(
                 pool.id(),
-                pool.settings().methodInEffect(),
+                pool.settings().methodInEffect(view.featureLevel()),
                 found.stream().filter(count -> count.hosts() > 0).toList());
     }
 

@@ -3,20 +3,18 @@ package io.usher.core.decide.power;
 import io.usher.core.decide.assignment.Demand;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.HostPower;
-import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.SeatUse;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +41,8 @@ final class PoolPlan {
     private final LogTime now;
     private final PoolSettings settings;
     private final PowerPolicy policy;
+    private final PoolRules rules;
+    private final HostOrder order;
     private final SortedMap<HostId, Host> hosts = new TreeMap<>();
     /** Seats of running and starting hosts that no user has or waits for; without the hosts that have none. */
     private final SortedMap<HostId, Long> free = new TreeMap<>();
@@ -51,20 +52,21 @@ final class PoolPlan {
     private final SortedSet<HostId> awaited = new TreeSet<>();
     private final SortedMap<UserName, HostId> seated;
 
-    PoolPlan(BrokerView view, PowerChanges changes, LogTime now, Pool pool) {
+    PoolPlan(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
         this.view = view;
         this.changes = changes;
         this.now = now;
         settings = pool.settings();
         policy = settings.powerPolicy();
         seated = new TreeMap<>(Comparator.comparing(view.names()::user));
+        rules = new PoolRules(view, changes, drivers, now, pool);
+        order = new HostOrder(view, drivers, now, pool.id());
         for (Host host : view.hostsOf(pool.id())) {
-            put(host.power().isPresent() ? recycled(changes.advanced(host)) : host);
+            put(host.power().isPresent() ? rules.maintained(changes.advanced(host)) : host);
         }
         hosts.values().stream()
-                .filter(host -> policy.autoscale() && isEnabled(host) && mayStart(host))
-                .sorted(Comparator.comparing(Host::isLost)
-                        .thenComparing(host -> host.powerState() == PowerState.FAILED))
+                .filter(rules::mayStart)
+                .sorted(order.toStart(List.of()))
                 .forEach(host -> startable.add(host.id()));
     }
 
@@ -77,24 +79,6 @@ final class PoolPlan {
                 .filter(host ->
                         !host.power().equals(view.host(host.id()).orElseThrow().power()))
                 .map(PowerChanges::event);
-    }
-
-    /** Repeats a failed stop, resets a used host, and starts it afterwards unless demand decides that. */
-    private Host recycled(Host host) {
-        HostPower power = PowerChanges.power(host);
-        if (power.state() == PowerState.FAILED && power.stopRequested()) {
-            PowerAction action = power.failure().orElseThrow().action();
-            return mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
-        }
-        if (power.use() == MachineUse.RESET && power.state() == PowerState.OFF && !host.isUp()) {
-            boolean isWanted = power.cause() == PowerCause.ADMINISTRATOR || (!policy.autoscale() && isEnabled(host));
-            return isWanted ? changes.begin(host, PowerAction.START, power.cause()) : host;
-        }
-        boolean isDown = (power.state() == PowerState.OFF && policy.autoscale())
-                || (power.state() == PowerState.FAILED && power.hasFailed(PowerAction.RESET) && !host.isUp());
-        return needsReset(host) && (isDown || hasReported(host)) && mayTakeDown(host, PowerAction.RESET)
-                ? changes.begin(host, PowerAction.RESET, PowerCause.LOG_OFF)
-                : host;
     }
 
     /** Reserves a seat on a host that runs or is starting. */
@@ -115,14 +99,29 @@ final class PoolPlan {
 
     /** Starts a host, and reserves a seat on it. */
     Optional<HostId> startFor(Demand demand) {
-        return start(host -> demand.fits(host) && seats(host) > 0, PowerCause.DEMAND) ? seat(demand) : Optional.empty();
+        Stream<Host> suitable =
+                startable.stream().map(this::host).filter(host -> demand.fits(host) && rules.seats(host) > 0);
+        Optional<Host> best =
+                demand.labelSets().size() > 1 ? suitable.min(order.toStart(demand.labelSets())) : suitable.findFirst();
+        best.ifPresent(host -> start(host.id(), PowerCause.DEMAND));
+        return best.flatMap(host -> seat(demand));
+    }
+
+    /** As a last resort, starts a host whose seats are blocked because it went away while in use. */
+    Optional<HostId> recoverFor(Demand demand) {
+        Optional<HostId> next = first(startable, host -> demand.fits(host) && rules.needsRecovery(host));
+        next.ifPresent(id -> start(id, PowerCause.DEMAND));
+        return next;
     }
 
     /** Starts the user's own host, whatever the policy. A request after a failure does not wait for the pause. */
     void wake(HostId id, Demand demand) {
         Host host = host(id);
         awaited.add(id);
-        if (isEnabled(host) && demand.fits(host) && PowerChanges.isStartable(host) && !hasFailedFor(host, demand)) {
+        if (PoolRules.isEnabled(host)
+                && demand.fits(host)
+                && PowerChanges.isStartable(host)
+                && !hasFailedFor(host, demand)) {
             startable.remove(id);
             put(changes.begin(host, PowerAction.START, PowerCause.DEMAND));
         }
@@ -138,44 +137,83 @@ final class PoolPlan {
 
     /** Starts and stops hosts for the minimum and the spare seats. */
     void scale(LogTime localTime) {
-        int minimum = Math.max(
-                Math.max(policy.minHosts(), settings.minOpenHosts()),
-                policy.timetable().minimumAt(localTime));
-        long running = hosts.values().stream().filter(PoolPlan::isRunning).count();
+        int minimum = settings.minOpenHosts();
+        int spareSeats = 0;
+        if (policy.autoscale()) {
+            minimum = Math.max(
+                    Math.max(minimum, policy.minHosts()), policy.timetable().minimumAt(localTime, view.featureLevel()));
+            // A saturated host still takes users if no other does, so no queue would ask for a start.
+            spareSeats = Math.max(policy.spareSeats(), hosts.values().stream().anyMatch(rules::isSaturated) ? 1 : 0);
+            scaleUp(minimum, spareSeats);
+        }
+        SortedSet<HostId> idle = idle(minimum, spareSeats);
+        updateMachines(host -> idle.contains(host.id()) ? waitedOrStopped(host) : needed(host));
+        updateMachines(
+                host -> rules.isStartAbandoned(host) ? changes.begin(host, PowerAction.STOP, PowerCause.IDLE) : host);
+        if (view.featureLevel().covers(FeatureLevel.REVISED_POWER)) {
+            SortedSet<HostId> surplus = policy.autoscale() ? surplus(minimum, spareSeats) : new TreeSet<>();
+            updateMachines(host -> host.with(PowerChanges.power(host).withSurplus(surplus.contains(host.id()))));
+        }
+    }
+
+    private void updateMachines(UnaryOperator<Host> change) {
+        hosts.replaceAll((id, host) -> host.power().isPresent() ? change.apply(host) : host);
+    }
+
+    private void scaleUp(int minimum, int spareSeats) {
+        long running = hosts.values().stream().filter(rules::isRunning).count();
         // A lost host may be hung rather than off: it keeps its alert unless a user needs it.
-        while (running < minimum && start(host -> !host.isLost(), PowerCause.MINIMUM)) {
+        while (running < minimum && start(host -> !host.isLost() && !rules.needsReset(host), PowerCause.MINIMUM)) {
             running++;
         }
         long spare = free.values().stream().mapToLong(Long::longValue).sum();
-        while (spare < policy.spareSeats()) {
-            Optional<HostId> next = first(startable, host -> !host.isLost() && seats(host) > 0);
+        while (spare < spareSeats) {
+            Optional<HostId> next = first(startable, host -> !host.isLost() && rules.seats(host) > 0);
             if (next.isEmpty()) {
                 break;
             }
             start(next.get(), PowerCause.SPARE_SEATS);
-            spare += seats(host(next.get()));
-        }
-        SortedSet<HostId> idle = policy.autoscale() ? idle(minimum) : new TreeSet<>();
-        for (Host host : List.copyOf(hosts.values())) {
-            host.power().ifPresent(power -> put(idle.contains(host.id()) ? waitedOrStopped(host) : needed(host)));
+            spare += rules.seats(host(next.get()));
         }
     }
 
+    /** The open hosts that are left once the fullest ones have room for all sessions and for the next user. */
+    private SortedSet<HostId> surplus(int minimum, int spareSeats) {
+        List<Host> open = hosts.values().stream()
+                .filter(Host::isOpen)
+                .sorted(Comparator.comparing((Host host) -> !rules.runsAnyway(host))
+                        .thenComparingLong(host -> -taken(host))
+                        .thenComparing(host ->
+                                host.power().flatMap(HostPower::idleSince).isPresent()))
+                .toList();
+        long missingSeats = open.stream().mapToLong(this::taken).sum() + Math.max(1, spareSeats);
+        int missingHosts = minimum;
+        SortedSet<HostId> surplus = new TreeSet<>();
+        for (Host host : open) {
+            if (missingSeats <= 0 && missingHosts <= 0 && !rules.runsAnyway(host)) {
+                surplus.add(host.id());
+            }
+            missingSeats -= taken(host) + rules.seats(host);
+            missingHosts--;
+        }
+        return surplus;
+    }
+
+    private long taken(Host host) {
+        return view.seats(host.id()).taken();
+    }
+
     /** The empty hosts that the pool can do without. Starting ones replace none: they may fail. */
-    private SortedSet<HostId> idle(int minimum) {
+    private SortedSet<HostId> idle(int minimum, int spareSeats) {
         List<Host> open = hosts.values().stream().filter(Host::isOpen).toList();
         long spare = open.stream().mapToLong(this::free).sum();
-        Comparator<Host> longestIdleFirst = Comparator.comparing(
-                host -> PowerChanges.power(host).idleSince().orElse(now));
         List<Host> candidates = open.stream()
-                .filter(host -> host.power().isPresent() && !awaited.contains(host.id()))
-                .filter(host -> hasReported(host) && mayTakeDown(host, PowerAction.STOP))
-                // Placement fills the first hosts first.
-                .sorted(longestIdleFirst.thenComparing(Host::id, Comparator.reverseOrder()))
+                .filter(host -> rules.mayStop(host) && !awaited.contains(host.id()))
+                .sorted(order.toStop())
                 .toList();
         SortedSet<HostId> idle = new TreeSet<>();
         for (Host host : candidates) {
-            boolean isSpare = free(host) == 0 || spare - free(host) >= policy.spareSeats();
+            boolean isSpare = free(host) == 0 || spare - free(host) >= spareSeats;
             if (open.size() - idle.size() > minimum && isSpare) {
                 idle.add(host.id());
                 spare -= free(host);
@@ -214,52 +252,12 @@ final class PoolPlan {
 
     private void put(Host host) {
         Host before = hosts.put(host.id(), host);
-        if ((before == null || !isRunning(before)) && isRunning(host) && seats(host) > 0) {
-            free.put(host.id(), seats(host));
+        if ((before == null || !rules.isRunning(before)) && rules.isRunning(host) && rules.seats(host) > 0) {
+            free.put(host.id(), rules.seats(host));
         }
     }
 
     private long free(Host host) {
         return free.getOrDefault(host.id(), 0L);
-    }
-
-    /** The free seats that it has when it runs. */
-    private long seats(Host host) {
-        long seats = SeatUse.of(view, host).free();
-        if (!policy.resetAfterLogOff()) {
-            return seats;
-        }
-        return needsReset(host) ? 0 : Math.min(1, seats);
-    }
-
-    private boolean needsReset(Host host) {
-        return policy.resetAfterLogOff()
-                && host.power().filter(power -> power.use() != MachineUse.USED).isEmpty();
-    }
-
-    private boolean mayStart(Host host) {
-        return PowerChanges.isStartable(host)
-                && !needsReset(host)
-                && !PowerChanges.power(host).isPaused(PowerAction.START, now);
-    }
-
-    private boolean mayTakeDown(Host host, PowerAction action) {
-        return isEnabled(host)
-                && changes.isEmpty(host)
-                && (policy.stopAgentless() || !PowerChanges.isAgentless(host))
-                && !PowerChanges.power(host).isPaused(action, now);
-    }
-
-    /** Only a host that has listed its sessions is known to be empty. */
-    private static boolean hasReported(Host host) {
-        return host.isReady() && host.status().epoch() > 0;
-    }
-
-    private static boolean isRunning(Host host) {
-        return isEnabled(host) && (host.isReady() || host.powerState() == PowerState.STARTING);
-    }
-
-    private static boolean isEnabled(Host host) {
-        return host.settings().logonControl() == LogonControl.ENABLED;
     }
 }

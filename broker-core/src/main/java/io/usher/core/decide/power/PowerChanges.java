@@ -4,7 +4,9 @@ import io.usher.core.event.Event;
 import io.usher.core.event.HostChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
@@ -36,12 +38,51 @@ public final class PowerChanges {
 
     /** Whether a user may be working on the host. One that is up may still run sessions that it has to end. */
     boolean isInUse(Host host) {
-        return view.seats(host.id()).taken() > 0
-                || (host.isUp() && !view.endedSessionsOn(host.id()).isEmpty());
+        return view.seats(host.id()).taken() > 0 || (host.isUp() && !isEmpty(host));
+    }
+
+    /** Whether it has no session, and nobody was logged in by other means at its latest report. */
+    boolean isEmpty(Host host) {
+        return hasNoSession(host) && host.status().load().logins() == 0;
+    }
+
+    /**
+     * Whether the brokers need to know if a silent host, which may lack a machine, has gone off: one that is lost, or
+     * one that still counts as shutting down. A failed reset is repeated instead, where possible.
+     */
+    public boolean needsProbe(Host host) {
+        if (host.power().isEmpty() || host.isUp()) {
+            return false;
+        }
+        HostPower power = power(host);
+        if (power.state() != PowerState.FAILED) {
+            return host.isLost() && hasNoSession(host);
+        }
+        return view.featureLevel().covers(FeatureLevel.REVISED_POWER)
+                && power.stopRequested()
+                && !power.mayBeStopped(now)
+                && (power.hasFailed(PowerAction.STOP) || !isEmpty(host));
+    }
+
+    /** A probe has found the machine off. */
+    Host foundOff(Host host) {
+        HostPower power = power(host);
+        return switchedOff(host)
+                .with(
+                        host.isLost()
+                                ? power.in(PowerState.OFF, PowerCause.EXTERNAL, now, position)
+                                : power.succeeded(PowerAction.STOP)
+                                        .withStopRequested(false)
+                                        .in(PowerState.OFF, power.cause(), now, position));
+    }
+
+    private static Host switchedOff(Host host) {
+        HostStatus status = host.status();
+        return host.withStatus(status.withLoad(status.load().switchedOff(), status.settled()));
     }
 
     /** Whether it has no session at all, not even one that was given up while the host was lost. */
-    boolean isEmpty(Host host) {
+    boolean hasNoSession(Host host) {
         return view.seats(host.id()).taken() == 0
                 && view.endedSessionsOn(host.id()).isEmpty();
     }
@@ -73,7 +114,8 @@ public final class PowerChanges {
      * The driver has confirmed a stop or a reset. An empty host gives up its lease at once, so that its next agent is
      * recognized. An agentless one cannot: its gateway would register it again before it notices.
      */
-    Host off(Host host, PowerAction action) {
+    Host off(Host before, PowerAction action) {
+        Host host = switchedOff(before);
         HostPower power = power(host);
         boolean isEmpty = !isInUse(host);
         Host off = host.with(power.succeeded(action)

@@ -110,7 +110,10 @@ public final class PowerDecider {
     }
 
     private Optional<Ruling> refuseInUse(Host host) {
-        return changes.isInUse(host) ? Optional.of(inUse(host, "it has sessions")) : Optional.empty();
+        String use = changes.hasNoSession(host)
+                ? "a user is logged in, for example by SSH or at its screen"
+                : "it has sessions";
+        return changes.isInUse(host) ? Optional.of(inUse(host, use)) : Optional.empty();
     }
 
     private Optional<Ruling> refuseAwaited(Host host) {
@@ -170,11 +173,7 @@ public final class PowerDecider {
     }
 
     private Ruling markOff(Host host) {
-        if (!host.isLost() || !changes.isEmpty(host)) {
-            return Ruling.answer(new Answer.HostAnswer(host));
-        }
-        return changed(host.with(
-                PowerChanges.power(host).in(PowerState.OFF, PowerCause.EXTERNAL, context.now(), context.position())));
+        return changes.needsProbe(host) ? changed(changes.foundOff(host)) : Ruling.answer(new Answer.HostAnswer(host));
     }
 
     private Ruling review(ReviewPower command) {

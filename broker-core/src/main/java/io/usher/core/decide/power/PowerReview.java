@@ -35,9 +35,14 @@ public final class PowerReview {
         this.view = view;
         this.now = now;
         PowerChanges changes = new PowerChanges(view, position, now);
+        DriverHistory drivers = new DriverHistory();
+        view.hosts().stream()
+                .filter(host -> host.power().isPresent())
+                .map(changes::advanced)
+                .forEach(drivers::add);
         for (Pool pool : view.pools()) {
             if (view.hostsOf(pool.id()).stream().anyMatch(host -> host.power().isPresent())) {
-                plans.put(pool.id(), new PoolPlan(view, changes, now, pool));
+                plans.put(pool.id(), new PoolPlan(view, changes, drivers, now, pool));
             }
         }
         if (!plans.isEmpty()) {
@@ -82,7 +87,9 @@ public final class PowerReview {
     private void serve(Demand demand) {
         Optional<HostId> host = demand.ownHost().isPresent()
                 ? demand.ownHost().flatMap(view::host).flatMap(own -> wake(own, demand))
-                : first(demand, PoolPlan::seat).or(() -> first(demand, PoolPlan::startFor));
+                : first(demand, PoolPlan::seat)
+                        .or(() -> first(demand, PoolPlan::startFor))
+                        .or(() -> first(demand, PoolPlan::recoverFor));
         host.ifPresent(id -> demand.place().ifPresent(place -> awaited.put(place.id(), id)));
     }
 

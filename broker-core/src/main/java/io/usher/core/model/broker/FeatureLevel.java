@@ -38,6 +38,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** The health of hosts, and the outcomes of logons. */
     public static final FeatureLevel HEALTH = new FeatureLevel(5);
 
+    /** Power management takes account of load, preferences, logins, schedules and failed drivers. */
+    public static final FeatureLevel REVISED_POWER = new FeatureLevel(5);
+
     /** One address for all gateways. */
     public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
 

@@ -2,8 +2,11 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import io.usher.core.model.power.LoadCeiling;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -18,6 +21,8 @@ import java.util.OptionalInt;
  *     seat; at most {@value #MAX_STARTING_MILLISEATS}
  * @param processors how many are present, at most {@value #MAX_PROCESSORS}; 0 when unknown
  * @param draining whether the host itself asks for no new sessions
+ * @param logins user sessions that systemd-logind knows, by SSH or at the screen as well as remote desktops
+ * @param overloadedSince when it reached the {@link LoadCeiling}; tracked only in pools that scale
  */
 public record Load(
         int cpuPermille,
@@ -27,7 +32,9 @@ public record Load(
         List<CounterReading> custom,
         @AddedLater(level = 2) OptionalInt startingMilliseats,
         @AddedLater(level = 2) int processors,
-        @AddedLater(level = 4) boolean draining) {
+        @AddedLater(level = 4) boolean draining,
+        @AddedLater(level = 5) int logins,
+        @AddedLater(level = 5) Optional<LogTime> overloadedSince) {
 
     /** Maximum memory that a host may report: 1 PiB. */
     public static final long MAX_MEMORY_BYTES = 1L << 50;
@@ -49,11 +56,51 @@ public record Load(
         requireRanges(cpuPermille, memoryUsedBytes, memoryTotalBytes, custom);
         startingMilliseats.ifPresent(Load::requireStarting);
         requireProcessors(processors);
+        requireLogins(logins);
     }
 
     /** Without custom counters, and without fields that only later releases report. */
     public Load(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, LogPosition reported) {
-        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, reported, List.of(), OptionalInt.empty(), 0, false);
+        this(
+                cpuPermille,
+                memoryUsedBytes,
+                memoryTotalBytes,
+                reported,
+                List.of(),
+                OptionalInt.empty(),
+                0,
+                false,
+                0,
+                Optional.empty());
+    }
+
+    public Load withOverloadedSince(Optional<LogTime> since) {
+        return new Load(
+                cpuPermille,
+                memoryUsedBytes,
+                memoryTotalBytes,
+                reported,
+                custom,
+                startingMilliseats,
+                processors,
+                draining,
+                logins,
+                since);
+    }
+
+    /** The last report of a machine that has been switched off. */
+    public Load switchedOff() {
+        return new Load(
+                cpuPermille,
+                memoryUsedBytes,
+                memoryTotalBytes,
+                reported,
+                custom,
+                startingMilliseats,
+                processors,
+                draining,
+                0,
+                Optional.empty());
     }
 
     /** The value of a custom counter, {@link CounterReading#FULL} where the host does not report it. */
@@ -92,5 +139,10 @@ public record Load(
     /** Throws {@link IllegalArgumentException} when the value is outside its range. */
     public static void requireProcessors(int processors) {
         Range.require("processors", processors, 0, MAX_PROCESSORS);
+    }
+
+    /** Throws {@link IllegalArgumentException} when the value is negative. */
+    public static void requireLogins(int logins) {
+        Range.require("logins", logins, 0, Integer.MAX_VALUE);
     }
 }

@@ -136,9 +136,11 @@ public record PoolSettings(
         return power.orElse(PowerPolicy.DEFAULTS);
     }
 
-    /** A pool that scales packs its sessions, so that hosts can empty. */
-    public BalancingMethod methodInEffect() {
-        return powerPolicy().autoscale() ? BalancingMethod.DEPTH_FIRST : method;
+    /** Before feature level 5, a pool that scales packs its sessions so that hosts can empty. */
+    public BalancingMethod methodInEffect(FeatureLevel level) {
+        return powerPolicy().autoscale() && !level.covers(FeatureLevel.REVISED_POWER)
+                ? BalancingMethod.DEPTH_FIRST
+                : method;
     }
 
     /** The feature level that a site must have for them. */

@@ -5,7 +5,7 @@ import io.usher.core.model.LogTime;
 import java.util.List;
 
 /**
- * A day on which no scheduled minimum applies.
+ * A day on which no scheduled minimum begins.
  *
  * @param value such as {@code 2027-01-01}, from the year 1970 on
  */
@@ -20,8 +20,8 @@ public record Holiday(String value) {
         epochDay(value);
     }
 
-    boolean contains(LogTime localTime) {
-        return localTime.epochMillis() / MILLIS_OF_DAY == epochDay(value);
+    boolean isDaysBefore(int days, LogTime localTime) {
+        return localTime.epochMillis() / MILLIS_OF_DAY == epochDay(value) + days;
     }
 
     private static long epochDay(String date) {

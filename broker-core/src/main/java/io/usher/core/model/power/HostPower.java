@@ -1,5 +1,6 @@
 package io.usher.core.model.power;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     any time, so the host gets no user
  * @param failure kept until that action succeeds
  * @param idleSince since when its pool has not needed it
+ * @param surplus whether the other hosts of its pool would suffice. It then gets users last, so that it can empty
  */
 public record HostPower(
         PowerState state,
@@ -26,7 +28,8 @@ public record HostPower(
         Optional<PowerPermit> permit,
         boolean stopRequested,
         Optional<PowerFailure> failure,
-        Optional<LogTime> idleSince) {
+        Optional<LogTime> idleSince,
+        @AddedLater(level = 5) boolean surplus) {
 
     /** The power of a machine that was just given to a host. */
     public static final HostPower INITIAL = new HostPower(
@@ -39,7 +42,8 @@ public record HostPower(
             Optional.empty(),
             false,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     /**
      * The action that the primary has to carry out now. A stop or a reset that several brokers were permitted is
@@ -85,7 +89,8 @@ public record HostPower(
     /** Begins a state. */
     public HostPower in(PowerState next, PowerCause why, LogTime now, LogPosition position) {
         Optional<PowerPermit> valid = permit.filter(given -> given.expires().isAfter(now));
-        return new HostPower(next, now, position, why, false, use, valid, stopRequested, failure, Optional.empty());
+        return new HostPower(
+                next, now, position, why, false, use, valid, stopRequested, failure, Optional.empty(), false);
     }
 
     /** Begins the state FAILED. */
@@ -102,32 +107,41 @@ public record HostPower(
                 permit,
                 stopRequested,
                 Optional.of(latest),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Forgets failures of the action. */
     public HostPower succeeded(PowerAction action) {
         Optional<PowerFailure> other = failure.filter(latest -> latest.action() != action);
-        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, other, idleSince);
+        return new HostPower(
+                state, since, order, cause, started, use, permit, stopRequested, other, idleSince, surplus);
     }
 
     public HostPower withStarted(boolean done) {
-        return new HostPower(state, since, order, cause, done, use, permit, stopRequested, failure, idleSince);
+        return new HostPower(state, since, order, cause, done, use, permit, stopRequested, failure, idleSince, surplus);
     }
 
     public HostPower with(MachineUse newUse) {
-        return new HostPower(state, since, order, cause, started, newUse, permit, stopRequested, failure, idleSince);
+        return new HostPower(
+                state, since, order, cause, started, newUse, permit, stopRequested, failure, idleSince, surplus);
     }
 
     public HostPower withPermit(Optional<PowerPermit> newPermit) {
-        return new HostPower(state, since, order, cause, started, use, newPermit, stopRequested, failure, idleSince);
+        return new HostPower(
+                state, since, order, cause, started, use, newPermit, stopRequested, failure, idleSince, surplus);
     }
 
     public HostPower withStopRequested(boolean requested) {
-        return new HostPower(state, since, order, cause, started, use, permit, requested, failure, idleSince);
+        return new HostPower(state, since, order, cause, started, use, permit, requested, failure, idleSince, surplus);
     }
 
     public HostPower withIdleSince(Optional<LogTime> time) {
-        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, failure, time);
+        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, failure, time, surplus);
+    }
+
+    public HostPower withSurplus(boolean isSurplus) {
+        return new HostPower(
+                state, since, order, cause, started, use, permit, stopRequested, failure, idleSince, isSurplus);
     }
 }

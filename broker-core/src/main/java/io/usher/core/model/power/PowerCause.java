@@ -15,5 +15,7 @@ public enum PowerCause {
     /** It was not needed for the stop delay of its pool. */
     IDLE,
     /** Its pool resets hosts after log-off. */
-    LOG_OFF
+    LOG_OFF,
+    /** A rolling schedule needed it. */
+    MAINTENANCE
 }

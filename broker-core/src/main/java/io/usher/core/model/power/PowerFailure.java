@@ -32,4 +32,9 @@ public record PowerFailure(PowerAction action, String reason, LogTime time, int 
     public LogTime pauseEnds() {
         return time.plus(Duration.ofMinutes(1L << Math.min(count, MAX_DOUBLINGS)));
     }
+
+    /** The end of the pause if this had been the first failure. */
+    public LogTime shortestPauseEnds() {
+        return new PowerFailure(action, reason, time, 1).pauseEnds();
+    }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * How a pool starts, stops and resets the machines of its hosts.
  *
- * @param autoscale whether hosts start and stop with demand. New sessions then go to the fullest host
+ * @param autoscale whether hosts start and stop with demand
  * @param minHosts hosts that run at all times, 0 to 20000
  * @param spareSeats free seats that are kept ready, 0 to 1000000
  * @param stopDelay how long a host runs on after it was last needed, 0 to 7 days

@@ -27,6 +27,11 @@ public record ScheduledMinimum(String window, int hosts) {
         return parsed(window).contains(localTime);
     }
 
+    /** Whether it began on the day before this time, which it contains. */
+    boolean beganTheDayBefore(LogTime localTime) {
+        return parsed(window).beganTheDayBefore(localTime);
+    }
+
     private static TimeWindow parsed(String window) {
         return new TimeWindow(window + " utc");
     }

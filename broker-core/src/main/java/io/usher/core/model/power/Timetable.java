@@ -3,6 +3,7 @@ package io.usher.core.model.power;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import io.usher.core.model.broker.FeatureLevel;
 import java.util.List;
 
 /**
@@ -32,14 +33,17 @@ public record Timetable(String zone, List<ScheduledMinimum> minimums, List<Holid
     }
 
     /** The minimum at a time to which the offset of the zone was added. */
-    public int minimumAt(LogTime localTime) {
-        if (holidays.stream().anyMatch(holiday -> holiday.contains(localTime))) {
-            return 0;
-        }
+    public int minimumAt(LogTime localTime, FeatureLevel level) {
         return minimums.stream()
-                .filter(minimum -> minimum.contains(localTime))
+                .filter(minimum -> minimum.contains(localTime) && !isOnHoliday(minimum, localTime, level))
                 .mapToInt(ScheduledMinimum::hosts)
                 .max()
                 .orElse(0);
+    }
+
+    /** From feature level 5, a night shift belongs to the day on which it began. */
+    private boolean isOnHoliday(ScheduledMinimum minimum, LogTime localTime, FeatureLevel level) {
+        int days = level.covers(FeatureLevel.REVISED_POWER) && minimum.beganTheDayBefore(localTime) ? 1 : 0;
+        return holidays.stream().anyMatch(holiday -> holiday.isDaysBefore(days, localTime));
     }
 }

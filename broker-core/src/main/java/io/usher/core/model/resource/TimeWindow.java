@@ -49,6 +49,13 @@ public record TimeWindow(String value) {
         return (parts.isOn(today) && now >= parts.from()) || (parts.isOn(yesterday) && now < parts.to());
     }
 
+    /** Whether the window began on the day before this moment, which lies in it. */
+    public boolean beganTheDayBefore(LogTime time) {
+        Parts parts = Parts.of(value);
+        long minutes = Math.floorDiv(time.epochMillis(), (long) MILLIS_OF_MINUTE) + parts.offset();
+        return Math.floorMod(minutes, (long) MINUTES_OF_DAY) < parts.from();
+    }
+
     /**
      * The parsed window.
      *

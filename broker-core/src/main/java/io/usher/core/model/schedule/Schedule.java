@@ -31,6 +31,16 @@ public record Schedule(
         return isUnderWay() && progress.stepsDone() == settings.steps().size();
     }
 
+    /** Whether the machines of a batch are being started for its first step. */
+    public boolean isWaking() {
+        return isUnderWay() && progress.batch().filter(ScheduleBatch::waking).isPresent();
+    }
+
+    /** Until when they may start: as long as a restart may take. */
+    public LogTime wakeDeadline() {
+        return progress.start().plus(settings.steps().get(0).offset()).plus(ActionOrder.REBOOT_TIMEOUT);
+    }
+
     /** Until when the hosts of a batch may come back: they have as long as a restart may take. */
     public LogTime batchDeadline() {
         ScheduleStep last = settings.steps().get(settings.steps().size() - 1);

@@ -1,5 +1,7 @@
 package io.usher.core.model.session;
 
+import java.util.List;
+
 /** The verdict of placement on one host. */
 public enum Verdict {
     /** The host may take the session. */
@@ -45,11 +47,18 @@ public enum Verdict {
     /** A check fails on it, or it is ejected for failed logons. */
     UNHEALTHY,
     /** A logon of this user has failed there lately, and another host has a seat. */
-    FAILED_FOR_USER;
+    FAILED_FOR_USER,
+    /** The host may take the session, but is ranked after those that its pool keeps running, so that it can empty. */
+    SURPLUS,
+    /** The host may take the session, but is ranked after the others: it has reached the load ceiling. */
+    OVERLOADED;
+
+    /** The verdicts of hosts that may take a session, in order of preference. */
+    public static final List<Verdict> PLACEABLE = List.of(ELIGIBLE, SURPLUS, OVERLOADED, DEMOTED);
 
     /** Whether the host may take the session. */
     public boolean isPlaceable() {
-        return this == ELIGIBLE || this == DEMOTED;
+        return PLACEABLE.contains(this);
     }
 
     /** Whether a start or a reset of its machine may make the host available. */

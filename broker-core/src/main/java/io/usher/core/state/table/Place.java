@@ -12,7 +12,7 @@ public final class Place implements Comparable<Place> {
 
     private long number;
     private long score;
-    private boolean isDemoted;
+    private int tier;
     private CandidateVerdict standing;
 
     /**
@@ -41,14 +41,14 @@ public final class Place implements Comparable<Place> {
     public void stand(CandidateVerdict now) {
         standing = now;
         score = now.score();
-        isDemoted = now.verdict() == Verdict.DEMOTED;
+        tier = Verdict.PLACEABLE.indexOf(now.verdict());
     }
 
-    /** The best first: demoted hosts after all others, then by score, then by id. */
+    /** The best first: by verdict, then by score, then by id. */
     @Override
     public int compareTo(Place other) {
-        if (isDemoted != other.isDemoted) {
-            return isDemoted ? 1 : -1;
+        if (tier != other.tier) {
+            return Integer.compare(tier, other.tier);
         }
         return score != other.score ? Long.compare(score, other.score) : Long.compare(number, other.number);
     }

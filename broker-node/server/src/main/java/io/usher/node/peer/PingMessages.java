@@ -40,6 +40,7 @@ final class PingMessages {
                     .addAllCustom(
                             ping.custom().stream().map(PingMessages::encode).toList())
                     .setDraining(ping.draining())
+                    .setLogins(ping.logins())
                     .setQuestion(ping.isQuestion()));
         }
         return request.build();
@@ -69,6 +70,7 @@ final class PingMessages {
                         .map(reading -> new CounterReading(reading.getCounter(), reading.getPermille()))
                         .toList(),
                 ping.getDraining(),
+                ping.getLogins(),
                 ping.getQuestion());
     }
 

@@ -5,6 +5,7 @@ import io.usher.core.command.HostLoad;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
@@ -145,6 +146,7 @@ final class LoadReporter extends PeriodicDuty {
         long memoryStep = Math.abs(load.memoryUsedBytes() - before.memoryUsedBytes());
         return total != before.memoryTotalBytes()
                 || load.draining() != before.draining()
+                || load.logins() != before.logins()
                 || load.processors() != before.processors()
                 || Math.abs(load.cpuPermille() - before.cpuPermille()) >= CPU_STEP_PERMILLE
                 || (total > 0 && memoryStep >= total / 100 * MEMORY_STEP_PERCENT)
@@ -199,7 +201,8 @@ final class LoadReporter extends PeriodicDuty {
                 ping.custom(),
                 reportsStarting ? OptionalInt.of(startingMilliseats(view, ping.host(), measured)) : OptionalInt.empty(),
                 reportsStarting ? ping.processors() : 0,
-                ping.draining() && view.featureLevel().covers(ReportLoads.DRAINING));
+                ping.draining() && view.featureLevel().covers(ReportLoads.DRAINING),
+                view.featureLevel().covers(FeatureLevel.REVISED_POWER) ? ping.logins() : 0);
     }
 
     /** The shortfall of the sessions that had been confirmed by then, against their full use. */

@@ -1,5 +1,6 @@
 package io.usher.node.primary;
 
+import io.usher.core.forecast.DuePower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
@@ -21,7 +22,7 @@ record PowerTask(HostId host, Machine machine, LogPosition order, Goal goal) {
         START,
         RESET,
         STOP,
-        /** Find out whether a lost host was switched off behind Usher's back. */
+        /** Find out whether a silent host was switched off behind Usher's back. */
         PROBE
     }
 
@@ -31,9 +32,7 @@ record PowerTask(HostId host, Machine machine, LogPosition order, Goal goal) {
             return Optional.empty();
         }
         HostPower power = host.power().orElseThrow();
-        boolean mayBeOff = host.isLost()
-                && view.seats(host.id()).taken() == 0
-                && view.endedSessionsOn(host.id()).isEmpty();
+        boolean mayBeOff = DuePower.needsProbe(view, host, now);
         return power.dueAction(now)
                 .map(action -> switch (action) {
                     case START -> Goal.START;

@@ -44,6 +44,7 @@ final class ScheduleRunner extends PeriodicDuty {
     Supplier<List<RunScheduleStep>> look(BrokerView view, LogTime now) {
         List<Schedule> schedules = view.schedules().stream()
                 .filter(schedule -> !schedule.isAwaitingBatch() || view.isBatchOver(schedule, now))
+                .filter(schedule -> !view.isAwaitingMachines(schedule, now))
                 .toList();
         return () -> due(schedules, now);
     }

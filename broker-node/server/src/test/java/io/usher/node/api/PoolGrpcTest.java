@@ -96,8 +96,8 @@ class PoolGrpcTest {
 
     private void reportLoad(HostId host, HostIncarnation incarnation, int cpuPermille) {
         LogPosition covers = new LogPosition(1_000, 0);
-        api.broker.apply(new ReportLoads(List.of(
-                new HostLoad(host, incarnation, cpuPermille, 0, 0, covers, List.of(), OptionalInt.of(0), 10, false))));
+        api.broker.apply(new ReportLoads(List.of(new HostLoad(
+                host, incarnation, cpuPermille, 0, 0, covers, List.of(), OptionalInt.of(0), 10, false, 0))));
     }
 
     private static GetHostRequest getHost(HostId host) {

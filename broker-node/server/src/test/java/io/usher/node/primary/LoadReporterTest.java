@@ -101,7 +101,7 @@ class LoadReporterTest {
     }
 
     private static HostPing custom(Host host, CounterReading... readings) {
-        return new HostPing(host.id(), host.incarnation(), 0, 0, 0, 0, List.of(readings), false, false);
+        return new HostPing(host.id(), host.incarnation(), 0, 0, 0, 0, List.of(readings), false, 0, false);
     }
 
     @Test

@@ -20,8 +20,8 @@ public final class PowerOptions {
             names = "--auto-power",
             paramLabel = "BOOLEAN",
             arity = "1",
-            description = "Whether hosts with a machine start and stop with demand: true, false. New sessions then go"
-                    + " to the fullest host. Default for a new pool: false.")
+            description = "Whether hosts with a machine start and stop with demand: true, false. Default"
+                    + " for a new pool: false.")
     private Optional<Boolean> autoPower = Optional.empty();
 
     @Option(

@@ -110,6 +110,7 @@ public final class AgentMapping {
                         load.getProcessors(),
                         CounterMapping.readings(load),
                         load.getDraining(),
+                        load.getLogins(),
                         false));
     }
 

@@ -98,7 +98,8 @@ final class CounterMapping {
                 .setMemoryUsedBytes(load.memoryUsedBytes())
                 .setMemoryTotalBytes(load.memoryTotalBytes())
                 .setProcessors(load.processors())
-                .setDraining(load.draining());
+                .setDraining(load.draining())
+                .setLogins(load.logins());
         load.custom()
                 .forEach(reading -> builder.addCustomCounters(io.usher.proto.v1.CounterReading.newBuilder()
                         .setCounter(reading.counter())

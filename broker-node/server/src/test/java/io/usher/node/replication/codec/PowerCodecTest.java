@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreatePool;
+import io.usher.core.command.HostLoad;
+import io.usher.core.command.ReportLoads;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
@@ -14,6 +16,7 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.proto.internal.v1.HostRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class PowerCodecTest {
@@ -37,5 +40,16 @@ class PowerCodecTest {
         RecordCodec<Host> codec = new RecordCodec<>(Host.class, HostRecord.getDescriptor(), "a host");
 
         assertThat(codec.decode(codec.encode(host).newCodedInput())).isEqualTo(host);
+    }
+
+    @Test
+    void keepsLoginsInReportsAndOutOfOlderLogs() {
+        Host host = ModelSamples.HOST;
+        Command report = new ReportLoads(List.of(new HostLoad(
+                host.id(), host.incarnation(), 0, 0, 0, host.changed(), List.of(), OptionalInt.empty(), 0, false, 2)));
+        Proposal proposal = new Proposal(Optional.empty(), report);
+
+        assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
+        assertThat(report.needs()).isEqualTo(FeatureLevel.REVISED_POWER);
     }
 }

@@ -58,7 +58,8 @@ final class PowerSamples {
             Optional.of(new PowerPermit(new LogTime(2_000), true)),
             true,
             Optional.of(new PowerFailure(PowerAction.STOP, "no answer", new LogTime(3_000), 2)),
-            Optional.of(new LogTime(4_000)));
+            Optional.of(new LogTime(4_000)),
+            true);
 
     static final List<Command> COMMANDS = List.of(
             new ControlHostPower(ID, PowerAction.RESET),

@@ -240,7 +240,8 @@ final class Samples {
                 ModelSamples.READINGS,
                 OptionalInt.of(1_750),
                 16,
-                true);
+                true,
+                0);
     }
 
     private static List<Command> others() {

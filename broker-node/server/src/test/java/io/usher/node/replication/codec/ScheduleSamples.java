@@ -49,7 +49,11 @@ final class ScheduleSamples {
             SCHEDULE.begins(),
             SCHEDULE.progress()
                     .with(Optional.of(new ScheduleBatch(
-                            3, List.of(new HostId("h5"), new HostId("h6")), new LogTime(1_700_000_000_009L), true))));
+                            3,
+                            List.of(new HostId("h5"), new HostId("h6")),
+                            new LogTime(1_700_000_000_009L),
+                            true,
+                            true))));
 
     private ScheduleSamples() {}
 }

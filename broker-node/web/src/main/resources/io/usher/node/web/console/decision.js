@@ -88,7 +88,7 @@ function candidates(decision) {
 }
 
 function isScored({ verdict }) {
-  return verdict === "VERDICT_ELIGIBLE" || verdict === "VERDICT_DEMOTED";
+  return ["VERDICT_ELIGIBLE", "VERDICT_SURPLUS", "VERDICT_OVERLOADED", "VERDICT_DEMOTED"].includes(verdict);
 }
 
 function verdict(decision, host) {

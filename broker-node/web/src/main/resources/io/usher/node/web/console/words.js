@@ -32,6 +32,7 @@ export const WORDS = {
     "CAUSE_SPARE_SEATS": "for spare seats",
     "CAUSE_MINIMUM": "for the pool's minimum",
     "CAUSE_IDLE": "not needed",
+    "CAUSE_MAINTENANCE": "started for a schedule",
     "CAUSE_LOG_OFF": "reset after log-off"
   },
   "LogonControl": {
@@ -85,6 +86,8 @@ export const WORDS = {
     "VERDICT_STOPPING": "stopping",
     "VERDICT_RESETTING": "being reset",
     "VERDICT_POWER_FAILED": "failed to start or stop",
+    "VERDICT_SURPLUS": "deprioritized so that it can be stopped",
+    "VERDICT_OVERLOADED": "deprioritized because of its load",
     "VERDICT_NOT_RESET": "not reset since its last use",
     "VERDICT_UNSUITABLE": "missing a required label"
   },

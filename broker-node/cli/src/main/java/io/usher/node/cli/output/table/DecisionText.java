@@ -181,6 +181,8 @@ public final class DecisionText {
                 .orElse(0);
         for (Candidate candidate : decision.getCandidatesList()) {
             boolean scored = candidate.getVerdict() == Verdict.VERDICT_ELIGIBLE
+                    || candidate.getVerdict() == Verdict.VERDICT_SURPLUS
+                    || candidate.getVerdict() == Verdict.VERDICT_OVERLOADED
                     || candidate.getVerdict() == Verdict.VERDICT_DEMOTED;
             List<String> cells = new ArrayList<>(List.of(
                     Wording.id(candidate.getHost()),
@@ -240,6 +242,8 @@ public final class DecisionText {
             case VERDICT_USER_LIMIT -> "the user has reached the pool's session limit";
             case VERDICT_BOUND -> "belongs to another user or device";
             case VERDICT_OCCUPIED -> "has a session of another user";
+            case VERDICT_SURPLUS -> "comes after the hosts that keep running, so that it can be stopped";
+            case VERDICT_OVERLOADED -> "comes after other hosts: its CPU or memory is nearly exhausted";
             case VERDICT_OFF -> "its machine is off";
             case VERDICT_STARTING -> "its machine is starting";
             case VERDICT_STOPPING -> "its machine is being stopped";

@@ -1,0 +1,198 @@
+package io.usher.core.decide.power;
+
+import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.Load;
+import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.LoadCeiling;
+import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerFailure;
+import io.usher.core.model.power.PowerPolicy;
+import io.usher.core.model.power.PowerState;
+import io.usher.core.model.schedule.ScheduleBatch;
+import io.usher.core.state.BrokerView;
+import io.usher.core.state.SeatUse;
+import java.util.List;
+
+/** What a review of power may do with each host of a pool, regardless of the pool's demand. */
+final class PoolRules {
+    private final BrokerView view;
+    private final PowerChanges changes;
+    private final DriverHistory drivers;
+    private final LogTime now;
+    private final Pool pool;
+    private final PowerPolicy policy;
+    private final boolean isRevised;
+    private final List<ScheduleBatch> batches;
+
+    PoolRules(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
+        this.view = view;
+        this.changes = changes;
+        this.drivers = drivers;
+        this.now = now;
+        this.pool = pool;
+        policy = pool.settings().powerPolicy();
+        isRevised = view.featureLevel().covers(FeatureLevel.REVISED_POWER);
+        batches = view.schedules().stream()
+                .filter(schedule -> isRevised
+                        && schedule.isUnderWay()
+                        && schedule.settings().pool().equals(pool.id()))
+                .flatMap(schedule -> schedule.progress().batch().stream())
+                .toList();
+    }
+
+    /** Repeats a failed stop, resets a used host, and starts one after its reset or for a schedule. */
+    Host maintained(Host host) {
+        HostPower power = PowerChanges.power(host);
+        if (power.state() == PowerState.FAILED && power.stopRequested()) {
+            PowerAction action = power.failure().orElseThrow().action();
+            return mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
+        }
+        boolean isOff = power.state() == PowerState.OFF && !host.isUp();
+        if (isOff
+                && batches.stream()
+                        .anyMatch(batch -> batch.waking() && batch.hosts().contains(host.id()))) {
+            return changes.begin(host, PowerAction.START, PowerCause.MAINTENANCE);
+        }
+        if (power.use() == MachineUse.RESET && isOff) {
+            boolean isWanted = power.cause() == PowerCause.ADMINISTRATOR || (!policy.autoscale() && isEnabled(host));
+            return isWanted ? changes.begin(host, PowerAction.START, power.cause()) : host;
+        }
+        if (!policy.autoscale() && power.hasFailed(PowerAction.START) && mayStart(host) && !needsReset(host)) {
+            return changes.begin(host, PowerAction.START, power.cause());
+        }
+        return needsReset(host) && (isDown(host) || hasReported(host)) && mayTakeDown(host, PowerAction.RESET)
+                ? changes.begin(host, PowerAction.RESET, PowerCause.LOG_OFF)
+                : host;
+    }
+
+    /** Whether it can be reset without a report from its agent. */
+    private boolean isDown(Host host) {
+        HostPower power = PowerChanges.power(host);
+        return (power.state() == PowerState.OFF && isManaged(host))
+                || (power.state() == PowerState.FAILED && power.hasFailed(PowerAction.RESET) && !host.isUp());
+    }
+
+    /** A pool that only resets its machines keeps them in service too, unless an administrator has stopped them. */
+    private boolean isManaged(Host host) {
+        HostPower power = PowerChanges.power(host);
+        boolean isStoppedByHand = power.state() == PowerState.OFF && power.cause() == PowerCause.ADMINISTRATOR;
+        return policy.autoscale() || (isRevised && policy.resetAfterLogOff() && !isStoppedByHand);
+    }
+
+    /** The free seats that it has when it runs. */
+    long seats(Host host) {
+        long seats = isSaturated(host) ? 0 : SeatUse.of(view, host).free();
+        if (!policy.resetAfterLogOff()) {
+            return seats;
+        }
+        return needsReset(host) ? 0 : Math.min(1, seats);
+    }
+
+    /** Whether it has run out of CPU or memory before seats. An empty host never has: its replacement might too. */
+    boolean isSaturated(Host host) {
+        return host.isUp()
+                && LoadCeiling.isSustained(host.status().load(), now)
+                && !policy.resetAfterLogOff()
+                && view.seats(host.id()).taken() > 0
+                && SeatUse.of(view, host).free() > 0;
+    }
+
+    boolean needsReset(Host host) {
+        return policy.resetAfterLogOff()
+                && host.power().filter(power -> power.use() != MachineUse.USED).isEmpty();
+    }
+
+    /** Whether a silent host may get seats back if it is started, since its agent can then report that it is empty. */
+    boolean needsRecovery(Host host) {
+        return isRevised
+                && !view.bindings().isInForce(pool, host.id())
+                && (!changes.isEmpty(host) || (needsReset(host) && !isDown(host)));
+    }
+
+    /** Whether its machine was started long ago, and the agent has never registered. */
+    boolean isStartAbandoned(Host host) {
+        HostPower power = PowerChanges.power(host);
+        return isRevised
+                && mayScaleDown(host)
+                && power.state() == PowerState.FAILED
+                && power.cause() != PowerCause.ADMINISTRATOR
+                && power.failure().orElseThrow().reason().startsWith(PowerFailure.NOT_REGISTERED)
+                && !power.since()
+                        .plus(policy.startTimeout())
+                        .plus(policy.stopDelay())
+                        .isAfter(now)
+                && mayTakeDown(host, PowerAction.STOP);
+    }
+
+    boolean mayStart(Host host) {
+        return isEnabled(host)
+                && PowerChanges.isStartable(host)
+                && isManaged(host)
+                && !isPaused(host, PowerAction.START);
+    }
+
+    /** Whether a host that is up may be stopped if its pool does not need it. */
+    boolean mayStop(Host host) {
+        return host.power().isPresent()
+                && mayScaleDown(host)
+                && hasReported(host)
+                && mayTakeDown(host, PowerAction.STOP);
+    }
+
+    /** Even a pool that does not scale switches off what a schedule has switched on. */
+    private boolean mayScaleDown(Host host) {
+        return policy.autoscale() || PowerChanges.power(host).cause() == PowerCause.MAINTENANCE;
+    }
+
+    /** Whether it would keep running without any session. */
+    boolean runsAnyway(Host host) {
+        return host.power().isEmpty()
+                || (PowerChanges.isAgentless(host) && !policy.stopAgentless())
+                || (host.status().load().logins() > 0 && view.seats(host.id()).taken() == 0);
+    }
+
+    private boolean mayTakeDown(Host host, PowerAction action) {
+        // The logins of a host that has just registered are unknown until its first load report.
+        boolean isUnknown = isRevised && host.isUp() && host.status().load().equals(Load.NONE);
+        boolean isInBatch = batches.stream().anyMatch(batch -> batch.hosts().contains(host.id()));
+        return isEnabled(host)
+                && changes.isEmpty(host)
+                && !isUnknown
+                && !(isInBatch && action == PowerAction.STOP)
+                && (policy.stopAgentless() || !PowerChanges.isAgentless(host))
+                && !isPaused(host, action);
+    }
+
+    /** A long pause would outlast the patience of waiting users, and the outage of a hypervisor. */
+    private boolean isPaused(Host host, PowerAction action) {
+        HostPower power = PowerChanges.power(host);
+        if (!power.isPaused(action, now)) {
+            return false;
+        }
+        PowerFailure failure = power.failure().orElseThrow();
+        boolean isShortened =
+                isRevised && (!view.queueOf(pool.id()).isEmpty() || drivers.hasWorkedAfter(host, failure.time()));
+        return !isShortened || failure.shortestPauseEnds().isAfter(now);
+    }
+
+    /** Whether it takes users, or is about to. */
+    boolean isRunning(Host host) {
+        return isEnabled(host)
+                && ((isRevised ? host.isOpen() : host.isReady()) || host.powerState() == PowerState.STARTING);
+    }
+
+    static boolean isEnabled(Host host) {
+        return host.settings().logonControl() == LogonControl.ENABLED;
+    }
+
+    /** Only a host that has listed its sessions is known to be empty. */
+    private static boolean hasReported(Host host) {
+        return host.isReady() && host.status().epoch() > 0;
+    }
+}
