@@ -1,5 +1,7 @@
 package io.usher.node.command;
 
+import io.usher.core.command.ReportLogon;
+import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.command.AdmitNext;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.ChallengeSignIn;
@@ -136,6 +138,7 @@ final class CommandsWithoutVerb {
                             ""),
                     "a portal, when a person adds one"),
             Map.entry(new RecordLogon(new SessionId(new LogPosition(9, 0)), "cn:m1", true), "a portal, at a logon"),
+Map.entry(new ReportLogon(new SessionId(new LogPosition(9, 0)), new Fence(new LogPosition(9, 0)), LogonOutcome.NO_DESKTOP, "", Optional.empty()), "a gateway or a client, after a logon"),
             Map.entry(
                     new RecordShadow(new SessionId(new LogPosition(9, 0)), "user:helga", true, ShadowOutcome.DECLINED),
                     "a portal, for the help desk"),

@@ -2,6 +2,7 @@ package io.usher.node.agent;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.lease.HostLease;
 import io.usher.node.agent.load.LoadSource;
 import io.usher.node.agent.session.ObservedSession;
@@ -43,6 +44,7 @@ public final class Agent implements AutoCloseable {
     private final SessionHelpers helpers;
     private final Redemptions redemptions;
     private final Clients clients;
+    private final LogonWatch logons;
     private final Inventories inventories;
     private final Pings pings;
     private final Observation observation;
@@ -91,32 +93,41 @@ public final class Agent implements AutoCloseable {
         RefusedSessions refusedSessions = new RefusedSessions();
         SessionHelpers.Wiring launches = new SessionHelpers.Wiring(this::isAnyUnreported, this::look, this::step);
         this.helpers = new SessionHelpers(settings.xrdp(), parts, loop, presence, launches);
+        this.logons = new LogonWatch(parts.questions().checks().map(HostChecks::monitor), presence, helpers::inventory);
         this.registration = RegistrationMessage.of(settings.host(), key, parts, helpers);
         Redemptions.Wiring arrivals = new Redemptions.Wiring(
                 loop::later,
                 settings.timing().redemption(),
                 () -> ++epoch,
                 this::sendWhenRegistered,
-                helpers::admitted,
+                (ticket, result) -> {
+                    helpers.admitted(ticket, result);
+                    logons.admitted(ticket, result);
+                },
                 this::step);
         FileTickets files = new FileTickets(lease, presence, refusedSessions, parts.clock(), arrivals);
         this.redemptions = new Redemptions(verifier, lease, presence, refusedSessions, files, arrivals);
         this.clients = new Clients(loop, redemptions, files, presence, helpers, parts.clock(), this::look);
-        this.inventories = new Inventories(
+        this.inventories = inventories(refusedSessions);
+        this.pings = new Pings(parts.load(), lease, redemptions, inventories, this::sendWhenRegistered);
+        Duration observe = settings.timing().observe();
+        this.observation = new Observation(settings.host().id(), parts.sessions(), observe, loop, this::seen);
+        this.endOutsideLease = new EndOutsideLease(lease, parts.sessions(), loop::atOnce, observe);
+        this.brokers = BrokerChoice.of(settings, parts.connections());
+    }
+
+    private Inventories inventories(RefusedSessions refusedSessions) {
+        return new Inventories(
                 presence,
                 redemptions,
                 new Orders(parts.sessions(), threads.sources(), presence, refusedSessions, parts.clock()),
+                logons,
                 new Inventories.Wiring(
                         settings.timing().inventory(),
                         helpers::inventory,
                         () -> ++epoch,
                         this::sendWhenRegistered,
                         done -> loop.execute(() -> ordersCarriedOut(done))));
-        this.pings = new Pings(parts.load(), lease, redemptions, inventories, this::sendWhenRegistered);
-        Duration observe = settings.timing().observe();
-        this.observation = new Observation(settings.host().id(), parts.sessions(), observe, loop, this::seen);
-        this.endOutsideLease = new EndOutsideLease(lease, parts.sessions(), loop::atOnce, observe);
-        this.brokers = BrokerChoice.of(settings, parts.connections());
     }
 
     /** Starts to observe the host, and connects once its sessions have been seen. */
@@ -347,7 +358,11 @@ public final class Agent implements AutoCloseable {
         presence.observe(sessions, parts.clock().sinceBoot());
         helpers.observed(sessions);
         parts.questions().shadows().ifPresent(shadows -> shadows.observed(sessions));
-        redemptions.seen(parts.sessions().unserved(), parts.clock().sinceBoot());
+        redemptions.seen(
+                parts.sessions().unserved(),
+                parts.sessions().xrdp(),
+                parts.clock().sinceBoot());
+        logons.observed(parts.sessions().xrdp(), parts.clock().sinceBoot());
         if (!hasBegun) {
             hasBegun = true;
             // A host gets users once it is registered, but has no lease to admit them before it has sent its inventory.

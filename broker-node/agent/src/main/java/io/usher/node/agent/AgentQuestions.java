@@ -1,6 +1,7 @@
 package io.usher.node.agent;
 
 import io.usher.node.agent.catalog.ApplicationAnswers;
+import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.shadow.Shadows;
@@ -17,16 +18,20 @@ import java.util.concurrent.CompletionStage;
  * @param logons answers portals; empty for a host that does not
  * @param applications reports the installed applications; empty for a host that does not
  * @param shadows shares screens with the help desk; empty for a host that does not
+ * @param checks of its health; empty for a host that reports none
  */
 public record AgentQuestions(
-        Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications, Optional<Shadows> shadows) {
+        Optional<LogonAnswers> logons,
+        Optional<ApplicationAnswers> applications,
+        Optional<Shadows> shadows,
+        Optional<HostChecks> checks) {
 
     /** For a simulated host. */
     public static final AgentQuestions NONE = new AgentQuestions(Optional.empty(), Optional.empty());
 
-    /** For a host that shares no screens. */
+    /** For a host that shares no screens and checks nothing. */
     public AgentQuestions(Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications) {
-        this(logons, applications, Optional.empty());
+        this(logons, applications, Optional.empty(), Optional.empty());
     }
 
     /** Returns the fields of a registration that tell brokers what they may ask. */
@@ -47,6 +52,13 @@ public record AgentQuestions(
         }
         Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {
             case APPLICATIONS -> applications.map(installed -> installed.answer(question));
+            case CHECK_HOST ->
+                checks.map(host -> host.report()
+                        .thenApply(result -> Answer.newBuilder()
+                                .setId(question.getId())
+                                .setOutcome(Answer.Outcome.OUTCOME_DONE)
+                                .setHostCheck(result)
+                                .build()));
             case SHADOW ->
                 shadows.map(host -> host.answer(
                                 question.getShadow(),

@@ -3,8 +3,7 @@ package io.usher.node.agent;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -50,8 +49,8 @@ final class EarlyDisconnects {
      *
      * @param unserved the users to whom the session host gave no desktop, according to itself
      */
-    List<Fence> takeFailed(Map<String, Duration> unserved, Duration now) {
-        List<Fence> failed = new ArrayList<>();
+    Map<Fence, SessionId> takeFailed(Map<String, Duration> unserved, Duration now) {
+        Map<Fence, SessionId> failed = new LinkedHashMap<>();
         waiting.entrySet().removeIf(departed -> {
             SessionId session = departed.getKey();
             if (presence.isHere(session)) {
@@ -60,7 +59,7 @@ final class EarlyDisconnects {
             boolean isOver = now.compareTo(departed.getValue().until()) >= 0;
             if (isOver && presence.isWithoutDesktop(session)) {
                 if (presence.isUnserved(session, unserved)) {
-                    failed.add(departed.getValue().ticket());
+                    failed.put(departed.getValue().ticket(), session);
                 } else if (presence.isExpectedBack(session)) {
                     return false;
                 }

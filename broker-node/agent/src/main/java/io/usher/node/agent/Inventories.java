@@ -4,6 +4,8 @@ import io.usher.core.command.ReportInventory;
 import io.usher.core.model.session.Fence;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.HealthReport;
+import io.usher.proto.v1.LogonOutcome;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +30,7 @@ final class Inventories {
     private final Presence presence;
     private final Redemptions redemptions;
     private final Orders orders;
+    private final LogonWatch health;
     private final Wiring wiring;
     private Optional<Sent> inFlight = Optional.empty();
     private List<ConnectRequest.InventoryEntry> lastReported = List.of();
@@ -54,6 +57,7 @@ final class Inventories {
             long epoch,
             List<ConnectRequest.InventoryEntry> entries,
             List<ConnectRequest.ActionReport> reports,
+            Optional<HealthReport> health,
             boolean takesOrders) {}
 
     /**
@@ -80,7 +84,8 @@ final class Inventories {
      */
     record OrdersDone(String asOf, Orders.Carried carried) {}
 
-    Inventories(Presence presence, Redemptions redemptions, Orders orders, Wiring wiring) {
+    Inventories(Presence presence, Redemptions redemptions, Orders orders, LogonWatch health, Wiring wiring) {
+        this.health = health;
         this.presence = presence;
         this.redemptions = redemptions;
         this.orders = orders;
@@ -112,6 +117,7 @@ final class Inventories {
     /** Sends an inventory if it is time for one. */
     void sendIfDue(Duration now) {
         redemptions.takeUnserved().forEach(this::unserved);
+        boolean hasHealthNews = health.poll();
         boolean mustWait = inFlight.isPresent() || redemptions.isAnyPending() || now.compareTo(notBefore) < 0;
         if (mustWait || !presence.isKnown() || presence.isAnyUnnamed()) {
             return;
@@ -121,7 +127,7 @@ final class Inventories {
                 .map(at -> now.minus(at).compareTo(wiring.interval()) >= 0)
                 .orElse(true);
         boolean asksAgain = askAgainAt.filter(at -> now.compareTo(at) >= 0).isPresent();
-        if (!isDue && !asksAgain && !isOld && entries.equals(lastReported)) {
+        if (!isDue && !hasHealthNews && !asksAgain && !isOld && entries.equals(lastReported)) {
             return;
         }
         isDue = false;
@@ -130,19 +136,22 @@ final class Inventories {
         long epoch = wiring.nextEpoch().getAsLong();
         List<ConnectRequest.ActionReport> results =
                 reports.values().stream().limit(ReportInventory.MAX_ENTRIES).toList();
-        inFlight = Optional.of(new Sent(epoch, entries, results, !isCarryingOut));
-        wiring.send()
-                .accept(ConnectRequest.newBuilder()
-                        .setInventory(ConnectRequest.Inventory.newBuilder()
-                                .setEpoch(epoch)
-                                .setOrdersDone(ordersDone)
-                                .addAllEntries(entries)
-                                .addAllReports(results))
-                        .build());
+        inFlight = Optional.of(new Sent(epoch, entries, results, health.report(), !isCarryingOut));
+        var inventory = ConnectRequest.Inventory.newBuilder()
+                .setEpoch(epoch)
+                .setOrdersDone(ordersDone)
+                .addAllEntries(entries)
+                .addAllReports(results);
+        inFlight.get().health().ifPresent(inventory::setHealth);
+        wiring.send().accept(ConnectRequest.newBuilder().setInventory(inventory).build());
     }
 
     /** The brokers are told at once, so that the next attempt of the user ends at another host. */
-    private void unserved(Fence assignment, String why) {
+    private void unserved(Fence assignment, Redemptions.Unserved logon) {
+        health.ended(
+                logon.session(),
+                logon.wasAnswered() ? LogonOutcome.LOGON_OUTCOME_NO_DESKTOP : LogonOutcome.LOGON_OUTCOME_NO_RESPONSE);
+        String why = logon.wasAnswered() ? "the session host started no desktop" : "the session host does not answer";
         String id = assignment.position().toString();
         reports.put(
                 id,
@@ -158,6 +167,7 @@ final class Inventories {
             return;
         }
         boolean takesOrders = inFlight.get().takesOrders();
+        inFlight.get().health().ifPresent(health::delivered);
         lastReported = inFlight.get().entries();
         inFlight.get().reports().forEach(report -> reports.remove(report.getOrderId(), report));
         inFlight = Optional.empty();

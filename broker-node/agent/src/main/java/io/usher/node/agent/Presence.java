@@ -2,11 +2,13 @@ package io.usher.node.agent;
 
 import static io.usher.core.model.host.InventoryEntry.ARRIVING_KEY;
 
+import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.XDisplay;
+import io.usher.node.agent.session.XrdpStatus;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.proto.v1.ConnectRequest;
 import java.time.Duration;
@@ -44,6 +46,12 @@ final class Presence {
 
     /** The sessions whose connected clients make way for the next one. */
     private final Set<SessionId> superseded = new TreeSet<>();
+
+    /** The sessions/{session} for which a portal has prepared a logon and has not connected yet. */
+    private final Set<String> portalLogons = Collections.newSetFromMap(CacheBuilder.newBuilder()
+            .expireAfterWrite(Duration.ofMinutes(1))
+            .<String, Boolean>build()
+            .asMap());
 
     private Optional<List<ObservedSession>> observed = Optional.empty();
 
@@ -122,7 +130,7 @@ final class Presence {
         }
     }
 
-    private void closeClients(SessionId session) {
+    void closeClients(SessionId session) {
         Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
     }
 
@@ -132,13 +140,28 @@ final class Presence {
      * can get one by a user's name.
      */
     void expectPortalLogon(String session) {
+        portalLogons.add(session);
         desktop(session)
                 .map(desktop -> sessionOfKey.get(desktop.key()))
                 .filter(connected::contains)
                 .ifPresent(superseded::add);
     }
 
-    /** The same for the desktop with this key. */
+    /** Returns, once, whether a portal has prepared a logon to sessions/{session}. */
+    boolean takePortalLogon(String session) {
+        return portalLogons.remove(session);
+    }
+
+    /** Whether xrdp would start a second desktop instead of reconnecting the user to that of the session. */
+    boolean isOrphaned(SessionId session, XrdpStatus xrdp) {
+        return !xrdp.orphanedDisplays().isEmpty()
+                && desktop(AgentResourceNames.session(session))
+                        .flatMap(ObservedSession::display)
+                        .filter(display -> xrdp.orphanedDisplays().contains(display.number()))
+                        .isPresent();
+    }
+
+    /** The same as {@link #closeArrivingClients} for the desktop with this key. */
     void closeClientsArrivingAt(String key) {
         Optional.ofNullable(sessionOfKey.get(key)).ifPresent(this::closeArrivingClients);
     }

@@ -2,7 +2,9 @@ package io.usher.node.agent;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.lease.HostLease;
+import io.usher.node.agent.session.XrdpStatus;
 import io.usher.node.ticket.Ticket;
 import io.usher.node.ticket.TicketCodec;
 import io.usher.node.ticket.TicketDecoding;
@@ -32,8 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Redemptions {
     private static final Logger LOG = LoggerFactory.getLogger(Redemptions.class);
-    private static final String NO_ANSWER = "the session host does not answer";
-    private static final String NO_DESKTOP = "the session host started no desktop";
     private static final int MAXIMUM_PENDING = 1024;
     /** Reasons for which a broker could not decide. The same message is sent again. */
     private static final Set<String> UNDECIDED =
@@ -53,9 +53,10 @@ final class Redemptions {
     private final FileTickets files;
     private final Map<Long, Redemption> pending = new LinkedHashMap<>();
     /** Assignments of users who got no desktop, with the reason. */
-    private final Map<Fence, String> unserved = new LinkedHashMap<>();
+    private final Map<Fence, Unserved> unserved = new LinkedHashMap<>();
 
     private final EarlyDisconnects departures;
+    private XrdpStatus xrdp = XrdpStatus.NONE;
 
     /**
      * Connects the redemptions with the rest of the agent.
@@ -74,6 +75,9 @@ final class Redemptions {
             Consumer<ConnectRequest> send,
             BiConsumer<Ticket, ConnectResponse.RedeemResult> admitted,
             Runnable changed) {}
+
+    /** A session whose user got no desktop, and whether the session host responded at all. */
+    record Unserved(SessionId session, boolean wasAnswered) {}
 
     Redemptions(
             TicketVerifier verifier,
@@ -138,6 +142,11 @@ final class Redemptions {
     private void ask(TicketVerdict.Accepted accepted, CompletableFuture<Entry> entry) {
         if (refusedSessions.isRefused(accepted.ticket())) {
             entry.complete(new Entry.Denied("session_ending"));
+            return;
+        }
+        if (presence.isOrphaned(accepted.ticket().session(), xrdp)) {
+            // Its connected client is the user's only way to save their work.
+            entry.complete(new Entry.Denied("desktop_orphaned"));
             return;
         }
         Redemption redemption =
@@ -259,7 +268,8 @@ final class Redemptions {
         Optional<TicketVerdict> verdict = lease.latestLogTime().map(latest -> verifier.redeem(token, latest));
         if (verdict.isPresent() && verdict.get() instanceof TicketVerdict.Accepted accepted) {
             presence.cameToNothing(accepted.ticket().session());
-            unserved.put(accepted.ticket().fence(), NO_ANSWER);
+            unserved.put(
+                    accepted.ticket().fence(), new Unserved(accepted.ticket().session(), false));
             wiring.changed().run();
         }
     }
@@ -267,7 +277,7 @@ final class Redemptions {
     /** The session host did not answer an admitted user. */
     void foundNobody(Entry.Granted entry) {
         cameToNothing(entry);
-        unserved.put(entry.fence(), NO_ANSWER);
+        unserved.put(entry.fence(), new Unserved(entry.session(), false));
         wiring.changed().run();
     }
 
@@ -288,12 +298,13 @@ final class Redemptions {
      *
      * @param without users to whom the session host has given no desktop, according to itself
      */
-    void seen(Map<String, Duration> without, Duration now) {
+    void seen(Map<String, Duration> without, XrdpStatus status, Duration now) {
+        xrdp = status;
         files.closeFinished();
-        for (Fence ticket : departures.takeFailed(without, now)) {
+        departures.takeFailed(without, now).forEach((ticket, session) -> {
             LOG.warn("the user of ticket={} was admitted and got no desktop", ticket);
-            unserved.put(ticket, NO_DESKTOP);
-        }
+            unserved.put(ticket, new Unserved(session, true));
+        });
     }
 
     private void cameToNothing(Entry.Granted entry) {
@@ -304,8 +315,8 @@ final class Redemptions {
     }
 
     /** Returns the assignments of users who got no desktop, each once, with the reason. */
-    Map<Fence, String> takeUnserved() {
-        Map<Fence, String> taken = new LinkedHashMap<>(unserved);
+    Map<Fence, Unserved> takeUnserved() {
+        Map<Fence, Unserved> taken = new LinkedHashMap<>(unserved);
         unserved.clear();
         return taken;
     }

@@ -12,10 +12,14 @@ import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
+import io.usher.node.agent.health.HealthCheck;
+import io.usher.node.agent.health.HealthMonitor;
+import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.load.LoadSample;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.SimulatedSessionSource;
 import io.usher.node.agent.session.XDisplay;
+import io.usher.node.agent.session.XrdpStatus;
 import io.usher.node.ticket.BrokerKey;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.ticket.Ticket;
@@ -62,6 +66,9 @@ final class AgentFixture implements AutoCloseable {
     final AtomicInteger sessionLimit = new AtomicInteger();
     /** The users to whom the session host gave no desktop, and when. */
     final Map<String, Duration> unserved = new ConcurrentHashMap<>();
+
+    volatile XrdpStatus xrdpStatus = XrdpStatus.NONE;
+
     /** Whether the session source fails to end sessions. */
     final AtomicBoolean endsFail = new AtomicBoolean();
 
@@ -80,6 +87,7 @@ final class AgentFixture implements AutoCloseable {
     private final BrokerConnections connections = new BrokerConnections(FakeBroker::channelTo);
     private AgentSettings.Timing timing = TIMING;
     private Optional<XrdpHost> xrdp = Optional.empty();
+    private AgentQuestions questions = AgentQuestions.NONE;
     private Agent agent = agent(false, broker, other);
 
     AgentFixture() {
@@ -120,6 +128,13 @@ final class AgentFixture implements AutoCloseable {
     /** Starts other brokers, and another agent on an xrdp host. */
     void startAnewOn(XrdpHost host) {
         xrdp = Optional.of(host);
+        startAnew(false, unchanged -> {});
+    }
+
+    /** Starts other brokers, and another agent that reports health. */
+    void startAnewWith(HealthCheck check) {
+        HostChecks checks = new HostChecks(new HealthMonitor(List.of(check), this::now), List::of);
+        questions = new AgentQuestions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(checks));
         startAnew(false, unchanged -> {});
     }
 
@@ -334,7 +349,8 @@ final class AgentFixture implements AutoCloseable {
                         endOutsideLease,
                         Optional.empty(),
                         xrdp),
-                new Agent.Parts(new FailingAtWill(this), () -> new LoadSample(250, 1, 2, 1), this::now, connections),
+                new Agent.Parts(
+                        new FailingAtWill(this), () -> new LoadSample(250, 1, 2, 1), this::now, connections, questions),
                 threads);
     }
 

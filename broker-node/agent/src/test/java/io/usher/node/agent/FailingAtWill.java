@@ -5,6 +5,7 @@ import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.UserMessage;
+import io.usher.node.agent.session.XrdpStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,11 @@ record FailingAtWill(AgentFixture fixture) implements SessionSource {
     @Override
     public int sessionLimit() {
         return fixture.sessionLimit.get();
+    }
+
+    @Override
+    public XrdpStatus xrdp() {
+        return fixture.xrdpStatus;
     }
 
     @Override

@@ -30,13 +30,11 @@ final class AgentChecks {
             commands();
         }
         endOutsideLease();
-        settings.find(AgentOptions.COUNTERS_PROGRAM)
-                .filter(List::isEmpty)
-                .ifPresent(empty -> complaints.add(
-                        settings.place(AgentOptions.COUNTERS_PROGRAM),
-                        AgentOptions.COUNTERS_PROGRAM.key(),
-                        "a program",
-                        "none"));
+        for (Option<List<String>> program : List.of(AgentOptions.COUNTERS_PROGRAM, AgentOptions.HEALTH_PROGRAM)) {
+            settings.find(program)
+                    .filter(List::isEmpty)
+                    .ifPresent(empty -> complaints.add(settings.place(program), program.key(), "a program", "none"));
+        }
     }
 
     private void endOutsideLease() {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param counters counters of the administrator's own; empty for none
  * @param endOutsideLease whether all sessions end when the host's lease has run out
  * @param logon what it does for portals
+ * @param health what it checks besides the RDP server
  * @param logLevel how much is logged
  */
 public record AgentConfig(
@@ -32,6 +33,7 @@ public record AgentConfig(
         Optional<OwnCounters> counters,
         boolean endOutsideLease,
         Logon logon,
+        Health health,
         LogThreshold logLevel) {
     public AgentConfig {
         brokers = List.copyOf(brokers);
@@ -74,6 +76,15 @@ public record AgentConfig(
      * @param reusesPassword whether a new desktop gets the typed password instead of a one-time password
      */
     public record Logon(boolean checksPasswords, String pamService, boolean reusesPassword) {}
+
+    /**
+     * Health checks.
+     *
+     * @param interval of all checks but those of directories
+     * @param directories that have to be writable and have free space
+     */
+    public record Health(
+            Duration interval, List<Path> directories, long minFreeBytes, Optional<List<String>> program) {}
 
     /** The file in which the agent saves the brokers that it learns; empty unless it has a TLS directory. */
     public Optional<Path> brokersFile() {

@@ -10,6 +10,7 @@ import io.usher.node.config.option.Settings;
 import io.usher.node.config.option.SettingsReader;
 import io.usher.node.config.option.Sources;
 import io.usher.node.config.option.ValueOrigin;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,6 +51,7 @@ public final class AgentConfiguration implements Configuration<AgentConfig> {
         machine.address(AgentOptions.DOOR_LISTEN);
         machine.program(AgentOptions.HOST_REBOOT);
         machine.program(AgentOptions.COUNTERS_PROGRAM);
+        machine.program(AgentOptions.HEALTH_PROGRAM);
         if (settings.get(AgentOptions.SOURCE) == AgentOptions.SourceKind.COMMAND) {
             List.of(
                             AgentOptions.COMMANDS_LIST,
@@ -87,7 +89,18 @@ public final class AgentConfiguration implements Configuration<AgentConfig> {
                         settings.get(AgentOptions.CHECK_PASSWORDS),
                         settings.get(AgentOptions.PAM_SERVICE),
                         settings.get(AgentOptions.REUSE_PASSWORD)),
+                health(settings),
                 settings.get(AgentOptions.LOG_LEVEL));
+    }
+
+    private static AgentConfig.Health health(Settings settings) {
+        boolean isXrdp = settings.get(AgentOptions.SOURCE) == AgentOptions.SourceKind.XRDP;
+        return new AgentConfig.Health(
+                settings.get(AgentOptions.HEALTH_INTERVAL),
+                settings.find(AgentOptions.HEALTH_DIRECTORIES)
+                        .orElse(isXrdp ? List.of(Path.of("/home"), Path.of("/tmp")) : List.of()),
+                settings.get(AgentOptions.HEALTH_MIN_FREE),
+                settings.find(AgentOptions.HEALTH_PROGRAM));
     }
 
     /** Programs that the source does not run. They must not keep an agent from starting that ran without them. */

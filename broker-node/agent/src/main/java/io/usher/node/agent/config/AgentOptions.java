@@ -6,6 +6,7 @@ import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.telemetry.LogThreshold;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -151,6 +152,30 @@ final class AgentOptions {
             Duration.ofSeconds(10),
             "How often counters.program runs.");
 
+    static final Option<List<String>> HEALTH_PROGRAM = Option.optional(
+            "health.program",
+            OptionTypes.COMMAND,
+            "['/usr/local/bin/check-host']",
+            "Program that has to exit with 0 within 10 seconds. Otherwise the host is unhealthy and gets no new",
+            "sessions, and administrators see the first line of its output.");
+    static final Option<Duration> HEALTH_INTERVAL = Option.withDefault(
+            "health.interval",
+            OptionTypes.duration(Duration.ofSeconds(2), Duration.ofHours(1)),
+            Duration.ofSeconds(30),
+            "How often health.program runs, and the RDP server and the session manager are probed. A failed",
+            "check or logon, or a restart of xrdp, runs them sooner.");
+    static final Option<List<Path>> HEALTH_DIRECTORIES = Option.optional(
+            "health.directories",
+            new ListType<>(OptionTypes.DIRECTORY),
+            "['/home', '/tmp']",
+            "Directories whose file systems have to respond, be writable and have free space. The default is",
+            "/home and /tmp with the source xrdp, and none otherwise.");
+    static final Option<Long> HEALTH_MIN_FREE = Option.withDefault(
+            "health.min-free",
+            OptionTypes.bytes(0, 1L << 40),
+            16L << 20,
+            "Free space that each of health.directories needs.");
+
     static final Option<Boolean> END_OUTSIDE_LEASE = Option.withDefault(
             "sessions.end-outside-lease",
             OptionTypes.BOOLEAN,
@@ -211,6 +236,10 @@ final class AgentOptions {
             SIMULATE_HOSTS,
             COUNTERS_PROGRAM,
             COUNTERS_INTERVAL,
+            HEALTH_PROGRAM,
+            HEALTH_INTERVAL,
+            HEALTH_DIRECTORIES,
+            HEALTH_MIN_FREE,
             END_OUTSIDE_LEASE,
             CHECK_PASSWORDS,
             PAM_SERVICE,

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  *
  * @param root of the machine
  */
-record XrdpExtras(Path root) {
+public record XrdpExtras(Path root) {
 
     /** Looks each time, so that installing a package needs no restart. */
     void describe(PrepareLogonResponse.Builder logon) {
         logon.setLacksFuse(!hasFuse()).setLacksSound(!hasSound());
     }
 
-    private boolean hasFuse() {
+    public boolean hasFuse() {
         return Files.exists(root.resolve("dev/fuse")) && hasAnyProgram("fusermount", "fusermount3");
     }
 
@@ -28,7 +28,7 @@ record XrdpExtras(Path root) {
      * A module is of no use without its server and the autostart entry that loads it. With both servers installed,
      * either may be the one that applications play through.
      */
-    private boolean hasSound() {
+    public boolean hasSound() {
         boolean pulseAudio = hasAnyProgram("pulseaudio");
         boolean pipeWire = hasAnyProgram("pipewire-pulse");
         return (pulseAudio || pipeWire) && (!pulseAudio || pulseAudioIsReady()) && (!pipeWire || pipeWireIsReady());

@@ -10,6 +10,7 @@ import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.XrdpHost;
 import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.config.AgentConfig;
+import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
@@ -106,8 +107,8 @@ public final class AgentProcess implements AutoCloseable {
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
-            Agent.Parts parts =
-                    new Agent.Parts(sessions(config, clock), load, clock, connections, questions(config, clock));
+            SessionSource sessions = sessions(config, clock);
+            Agent.Parts parts = new Agent.Parts(sessions, load, clock, connections, questions(config, sessions, clock));
             Agent agent = new Agent(settings(config), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
@@ -191,7 +192,7 @@ public final class AgentProcess implements AutoCloseable {
                 : configured::toString;
     }
 
-    private static AgentQuestions questions(AgentConfig config, BootClock clock) {
+    private static AgentQuestions questions(AgentConfig config, SessionSource sessions, BootClock clock) {
         // An administrator's commands may describe the sessions of another machine.
         boolean isSessionHost = !(config.source() instanceof AgentConfig.Source.Command);
         return new AgentQuestions(
@@ -200,7 +201,8 @@ public final class AgentProcess implements AutoCloseable {
                 config.source() instanceof AgentConfig.Source.Xrdp
                                 && config.door().isPresent()
                         ? Optional.of(Shadows.ofThisMachine(clock))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Optional.of(HostChecks.ofThisMachine(config, sessions, clock)));
     }
 
     private static LogonAnswers logons(AgentConfig config, BootClock clock) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -137,6 +138,24 @@ public final class BoundedCommand {
         }
     }
 
+    /**
+     * Runs a program for its exit status. Unless that is 0, returns it with the first line of any output.
+     *
+     * @throws SessionSourceException if it could not be started, was too slow, or printed too much
+     */
+    public Optional<String> failureOf(List<String> command) throws SessionSourceException {
+        try (Printed output = Printed.open()) {
+            int status = exitStatus(
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.redirect()),
+                    List.of(output));
+            String line =
+                    output.text(MAXIMUM_ERROR_BYTES).strip().lines().findFirst().orElse("no output");
+            return status == 0 ? Optional.empty() : Optional.of(line + " (exit status " + status + ")");
+        } catch (IOException e) {
+            throw unusable(command, e);
+        }
+    }
+
     private static SessionSourceException unusable(List<String> command, IOException cause) {
         return new SessionSourceException(
                 SessionSourceException.Kind.UNAVAILABLE,
@@ -147,23 +166,27 @@ public final class BoundedCommand {
     private void run(ProcessBuilder program, List<Printed> answer) throws SessionSourceException, IOException {
         String name = program.command().get(0);
         try (Printed errors = Printed.open()) {
-            Process process = program.redirectError(errors.redirect()).start();
-            try {
-                process.getOutputStream().close();
-                await(
-                        name,
-                        process,
-                        Stream.concat(answer.stream(), Stream.of(errors)).toList());
-            } finally {
-                kill(process);
-            }
-            if (process.exitValue() != 0) {
+            int status = exitStatus(
+                    program.redirectError(errors.redirect()),
+                    Stream.concat(answer.stream(), Stream.of(errors)).toList());
+            if (status != 0) {
                 throw new SessionSourceException(
                         SessionSourceException.Kind.FAILED,
-                        "expected " + name + " to end with status 0, found " + process.exitValue() + ": "
+                        "expected " + name + " to end with status 0, found " + status + ": "
                                 + errors.text(MAXIMUM_ERROR_BYTES).strip());
             }
         }
+    }
+
+    private int exitStatus(ProcessBuilder program, List<Printed> printed) throws SessionSourceException, IOException {
+        Process process = program.start();
+        try {
+            process.getOutputStream().close();
+            await(program.command().get(0), process, printed);
+        } finally {
+            kill(process);
+        }
+        return process.exitValue();
     }
 
     private void await(String name, Process process, List<Printed> printed) throws SessionSourceException, IOException {

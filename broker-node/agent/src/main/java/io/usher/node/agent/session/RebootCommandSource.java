@@ -40,6 +40,11 @@ public record RebootCommandSource(SessionSource source, List<String> rebootComma
     }
 
     @Override
+    public XrdpStatus xrdp() {
+        return source.xrdp();
+    }
+
+    @Override
     public Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections) throws SessionSourceException {
         return source.displaysOf(connections);
     }

@@ -35,6 +35,13 @@ final class SesmanLog {
     private static final Pattern FULL =
             Pattern.compile(BEGINNING + "max concurrent session limit exceeded\\. login for user (.+) denied");
 
+    private static final Pattern DENIED = Pattern.compile(
+            BEGINNING
+                    + "(?:AUTHFAIL: user=|Access denied for user |login denied for user )(.+?)(?: ip=.*| by your system admin)?");
+
+    private static final Pattern NO_X_SERVER = Pattern.compile(BEGINNING
+            + "(?:X server failed to start|X server -- no display in range|Timed out waiting for X server).*");
+
     private static final Pattern BACK = Pattern.compile(BEGINNING + "\\+\\+ reconnected session: username (.+?), .*");
     /** As xrdp 0.9 and 0.10 say it. */
     private static final String STARTING = "(?:Starting|Using)";
@@ -48,8 +55,11 @@ final class SesmanLog {
 
     /** Since when each user with an accepted password has waited for a desktop. */
     private final Map<String, Duration> waiting = new TreeMap<>();
-    /** When each user was last refused by a full host. */
+    /** When each user was last refused by a host that is full or starts no X server. */
     private final Map<String, Duration> sentAway = new TreeMap<>();
+    /** When the password or the account of each user was last refused. */
+    private final Map<String, Duration> denied = new TreeMap<>();
+
     /** The program that the client named, by the number of the display. */
     private final Map<Integer, String> alternateShells = new TreeMap<>();
 
@@ -61,6 +71,16 @@ final class SesmanLog {
     /** Returns the users who got no desktop, with the time, as last read. */
     Map<String, Duration> unserved() {
         return latest;
+    }
+
+    /** See {@link XrdpStatus#denied}. */
+    synchronized Map<String, Duration> denied() {
+        return Map.copyOf(denied);
+    }
+
+    /** See {@link XrdpStatus#failed}. */
+    synchronized Map<String, Duration> failed() {
+        return Map.copyOf(sentAway);
     }
 
     /** Returns the program that a client had started on a display in place of the window manager, as last read. */
@@ -104,9 +124,20 @@ final class SesmanLog {
     }
 
     private void hear(String line, Duration now) {
-        user(TAKEN, line).ifPresent(user -> waiting.put(user, now));
+        user(TAKEN, line).ifPresent(user -> {
+            waiting.put(user, now);
+            denied.remove(user);
+        });
+        user(DENIED, line).ifPresent(user -> denied.put(user, now));
+        if (NO_X_SERVER.matcher(line).matches()) {
+            // The line does not name the user, so it is taken to mean all who wait.
+            waiting.keySet().forEach(user -> sentAway.put(user, now));
+        }
         user(FULL, line).ifPresent(user -> sentAway.put(user, now));
-        user(BACK, line).ifPresent(waiting::remove);
+        user(BACK, line).ifPresent(user -> {
+            waiting.remove(user);
+            denied.remove(user);
+        });
         if (STARTED.matcher(line).matches()) {
             // The line does not name the user. Since the host does start desktops, all waiting users count as served.
             waiting.clear();
@@ -127,6 +158,9 @@ final class SesmanLog {
         if (all.size() > MAXIMUM_USERS) {
             waiting.clear();
             sentAway.clear();
+        }
+        if (denied.size() > MAXIMUM_USERS) {
+            denied.clear();
         }
         latest = Map.copyOf(all);
     }

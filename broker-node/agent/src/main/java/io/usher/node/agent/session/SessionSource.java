@@ -44,6 +44,11 @@ public interface SessionSource {
         return Map.of();
     }
 
+    /** Returns the state of xrdp as of the last observation. Does not block. */
+    default XrdpStatus xrdp() {
+        return XrdpStatus.NONE;
+    }
+
     /**
      * Returns the number of the X display that each connection has reached; omits those that have reached none.
      *

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The sessions of an xrdp host, with Xorg or Xvnc, read from {@code /proc} alone: xrdp has no interface that lists
@@ -28,12 +29,8 @@ import java.util.stream.Collectors;
  * SIGTERM; it is disconnected by ending xrdp's process for that one connection. Messages are windows on its display.
  */
 public final class XrdpSessionSource implements SessionSource {
+    private static final Logger LOG = LoggerFactory.getLogger(XrdpSessionSource.class);
     private static final Set<String> VNC_SERVERS = Set.of("Xvnc", "Xtigervnc", "Xtightvnc", "Xvnc4");
-    private static final Set<String> X_SERVERS = Set.of("Xorg", "Xvnc", "Xtigervnc", "Xtightvnc", "Xvnc4");
-
-    private static final String CHANNEL_SERVER = "xrdp-chansrv";
-    private static final String CONNECTION = "xrdp";
-    private static final Set<String> SESSION_PROCESSES = Set.of("xrdp-sesman", "xrdp-sesexec");
     private static final Duration SOCKETS_TIME_LIMIT = Duration.ofSeconds(5);
     private static final int MAXIMUM_SOCKETS_BYTES = 16 << 20;
     private static final List<String> SOCKETS_COMMAND = List.of("ss", "--unix", "--no-header");
@@ -59,6 +56,8 @@ public final class XrdpSessionSource implements SessionSource {
     /** The processes as the latest operation on a desktop saw them. */
     private volatile Optional<Look> latest = Optional.empty();
 
+    private volatile XrdpStatus status = XrdpStatus.NONE;
+
     /** Creates a source for the machine, or the namespaces, that this process runs in. */
     public XrdpSessionSource(BootClock clock) {
         this(Path.of("/proc"), ProcessSignals.real(), clock);
@@ -83,7 +82,10 @@ public final class XrdpSessionSource implements SessionSource {
             limits.read(all, processes);
             log.read(limits.log(), clock.sinceBoot());
             Set<Integer> attached = DisplaySockets.attached(network("unix"));
-            List<Desktop> desktops = desktops(all, processes::inFull);
+            XrdpProcesses roles = new XrdpProcesses(all);
+            List<Desktop> desktops = desktops(roles, processes::inFull);
+            List<Integer> orphaned = orphanedDisplays(desktops, roles);
+            status = roles.status(orphaned, log);
             // On a busy host this table is long, and there is usually no desktop of VNC.
             Set<Integer> attachedByVnc = desktops.stream().anyMatch(Desktop::isOfVnc)
                     ? DisplaySockets.attachedByVnc(tcpConnections())
@@ -92,7 +94,10 @@ public final class XrdpSessionSource implements SessionSource {
             for (Desktop desktop : desktops) {
                 boolean isAttached = attached.contains(desktop.display())
                         || (desktop.isOfVnc() && attachedByVnc.contains(desktop.display()));
-                sessions.add(observed(desktop, isAttached));
+                // No client can get back to it, so its user needs a new session.
+                if (isAttached || !orphaned.contains(desktop.display())) {
+                    sessions.add(observed(desktop, isAttached));
+                }
             }
             forgetEnded(sessions);
             sessions.sort(Comparator.comparing(ObservedSession::key));
@@ -100,6 +105,25 @@ public final class XrdpSessionSource implements SessionSource {
         } catch (IOException e) {
             throw unreadable(e);
         }
+    }
+
+    private List<Integer> orphanedDisplays(List<Desktop> desktops, XrdpProcesses roles) {
+        List<Integer> displays = desktops.stream()
+                .filter(desktop -> roles.isOrphaned(desktop.server()))
+                .map(Desktop::display)
+                .toList();
+        if (displays.isEmpty() || SesmanFile.isRestartable()) {
+            return List.of();
+        }
+        if (!status.orphanedDisplays().containsAll(displays)) {
+            LOG.warn("xrdp-sesman has ended: the desktops on displays={} run on, but users cannot reconnect", displays);
+        }
+        return displays;
+    }
+
+    @Override
+    public XrdpStatus xrdp() {
+        return status;
     }
 
     @Override
@@ -135,7 +159,7 @@ public final class XrdpSessionSource implements SessionSource {
                     .map(Desktop::display)
                     .toList();
             return new XrdpConnections(connections, tcpConnections(), unixSockets, ofVnc)
-                    .trace(connections(look.processes()), processes);
+                    .trace(look.processes().connections(), processes);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -145,10 +169,6 @@ public final class XrdpSessionSource implements SessionSource {
         return new BoundedCommand(SOCKETS_TIME_LIMIT, MAXIMUM_SOCKETS_BYTES).run(SOCKETS_COMMAND);
     }
 
-    private static List<HostProcess> connections(List<HostProcess> all) {
-        return all.stream().filter(process -> process.name().equals(CONNECTION)).toList();
-    }
-
     @Override
     public void end(String key) throws SessionSourceException {
         try {
@@ -156,7 +176,8 @@ public final class XrdpSessionSource implements SessionSource {
             Optional<Desktop> desktop = look.desktop(key);
             if (desktop.isPresent()) {
                 boolean isGraceful = !ends.isOverdue(key, TIMEOUT);
-                for (HostProcess process : endedFirst(look.processes(), desktop.get())) {
+                for (HostProcess process :
+                        look.processes().endedFirst(desktop.get().server())) {
                     signal(process, isGraceful);
                 }
             }
@@ -195,7 +216,8 @@ public final class XrdpSessionSource implements SessionSource {
             Look look = look(key);
             Optional<Desktop> desktop = look.desktop(key);
             if (desktop.isPresent()) {
-                for (HostProcess process : endedFirst(look.processes(), desktop.get())) {
+                for (HostProcess process :
+                        look.processes().endedFirst(desktop.get().server())) {
                     signal(process, false);
                 }
                 signal(desktop.get().server(), false);
@@ -208,7 +230,7 @@ public final class XrdpSessionSource implements SessionSource {
     @Override
     public void message(String key, UserMessage message) throws SessionSourceException {
         try {
-            Optional<Desktop> desktop = desktops(processes.read(), processes::inFull).stream()
+            Optional<Desktop> desktop = desktops(new XrdpProcesses(processes.read()), processes::inFull).stream()
                     .filter(found -> found.key().equals(key))
                     .findFirst();
             if (desktop.isEmpty()) {
@@ -225,7 +247,7 @@ public final class XrdpSessionSource implements SessionSource {
      * connections.
      */
     void endConnection(long inode) throws IOException, SessionSourceException {
-        List<HostProcess> connections = connections(processes.read());
+        List<HostProcess> connections = new XrdpProcesses(processes.read()).connections();
         for (HostProcess process : connections) {
             if (processes.sockets(process.pid()).contains(inode)) {
                 if (connections.size() == 1) {
@@ -293,23 +315,12 @@ public final class XrdpSessionSource implements SessionSource {
         return network("tcp") + (Files.exists(proc.resolve("net").resolve("tcp6")) ? network("tcp6") : "");
     }
 
-    private List<Desktop> desktops(List<HostProcess> all, Details details) throws IOException {
+    private List<Desktop> desktops(XrdpProcesses all, Details details) throws IOException {
         List<Desktop> desktops = new ArrayList<>();
-        for (HostProcess server : startedBySessions(all)) {
+        for (HostProcess server : all.xServers()) {
             details.of(server).flatMap(XrdpSessionSource::desktop).ifPresent(desktops::add);
         }
         return desktops;
-    }
-
-    /** X servers whose parent is a session process. */
-    private static List<HostProcess> startedBySessions(List<HostProcess> all) {
-        Set<Long> parents = all.stream()
-                .filter(process -> SESSION_PROCESSES.contains(process.name()))
-                .map(HostProcess::pid)
-                .collect(Collectors.toSet());
-        return all.stream()
-                .filter(process -> X_SERVERS.contains(process.name()) && parents.contains(process.parent()))
-                .toList();
     }
 
     /** Finds a desktop, unless it was found a moment ago. Its owner does not matter here. */
@@ -321,25 +332,12 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     private Look look() throws IOException {
-        List<HostProcess> all = processes.read();
+        XrdpProcesses all = new XrdpProcesses(processes.read());
         List<Desktop> desktops = desktops(all, processes::withArguments);
         // The time after reading: on a very busy host, reading itself takes longer than the list may be used.
         Look look = new Look(clock.sinceBoot(), all, desktops);
         latest = Optional.of(look);
         return look;
-    }
-
-    /**
-     * Returns the window manager and the other processes that the session process has started; the X server itself if
-     * there is none.
-     */
-    private static List<HostProcess> endedFirst(List<HostProcess> all, Desktop desktop) {
-        List<HostProcess> children = all.stream()
-                .filter(process -> process.parent() == desktop.server().parent())
-                .filter(process ->
-                        !X_SERVERS.contains(process.name()) && !process.name().equals(CHANNEL_SERVER))
-                .toList();
-        return children.isEmpty() ? List.of(desktop.server()) : children;
     }
 
     private static Optional<Desktop> desktop(HostProcess server) {
@@ -360,7 +358,7 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     /** The desktops at one time. */
-    private record Look(Duration at, List<HostProcess> processes, List<Desktop> desktops) {
+    private record Look(Duration at, XrdpProcesses processes, List<Desktop> desktops) {
         Optional<Desktop> desktop(String key) {
             return desktops.stream()
                     .filter(desktop -> desktop.key().equals(key))

@@ -37,6 +37,18 @@ class SesmanLogTest {
     }
 
     @Test
+    void tellsWhoWasDeniedAndWhoGetsNoXServer() throws IOException {
+        says("[INFO ] AUTHFAIL: user=bob smith ip=::1 time=1798000000");
+        says("[INFO ] Access denied for user eve by your system admin");
+        assertThat(log.denied()).containsOnlyKeys("bob smith", "eve");
+
+        says("[INFO ] Access permitted for user: eve");
+        says("[ERROR] X server failed to start");
+        assertThat(log.denied()).containsOnlyKeys("bob smith");
+        assertThat(log.failed()).containsOnlyKeys("eve");
+    }
+
+    @Test
     void forgetsThemWhenDesktopsStart() throws IOException {
         says(TAKEN + "bob, ip 127.0.0.1:40000");
         assertThat(says("[INFO ] Starting the default window manager on display 10: /etc/xrdp/startwm.sh"))

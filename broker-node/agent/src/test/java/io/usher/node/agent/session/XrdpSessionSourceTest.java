@@ -76,6 +76,22 @@ class XrdpSessionSourceTest {
     }
 
     @Test
+    void listsADesktopThatOutlivedItsSessionManagerOnlyWhileItsClientStays() throws Exception {
+        source.observe();
+        assertThat(source.xrdp().daemons()).containsExactlyInAnyOrder(17L, 18L);
+        for (long pid : List.of(17L, 64L, 80L)) {
+            remove(pid);
+        }
+        process(64, 1, "xrdp-sesman", 81_100);
+        process(80, 1, "xrdp-sesexec", 82_000);
+
+        assertThat(source.observe()).extracting(ObservedSession::key).containsExactly("xrdp-10-81354");
+        assertThat(source.xrdp().orphanedDisplays()).containsExactly(10, 11);
+        assertThat(source.xrdp().hasSessionManager()).isFalse();
+        assertThat(signals).isEmpty();
+    }
+
+    @Test
     void keepsTheUserOfADesktopWhileTheDirectoryOfUsersDoesNotAnswer() throws Exception {
         Map<String, String> names = new TreeMap<>(Map.of("66", "alice", "82", "#10002"));
         OwnerNames owners =

@@ -1,0 +1,188 @@
+package io.usher.node.agent;
+
+import static io.usher.core.model.health.HealthReport.MAX_LOGONS;
+
+import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.SessionId;
+import io.usher.node.agent.health.HealthMonitor;
+import io.usher.node.agent.session.XrdpStatus;
+import io.usher.node.ticket.Ticket;
+import io.usher.proto.v1.ConnectRequest.InventoryEntry;
+import io.usher.proto.v1.ConnectResponse.RedeemResult;
+import io.usher.proto.v1.HealthProblem;
+import io.usher.proto.v1.HealthProblem.Cause;
+import io.usher.proto.v1.HealthReport;
+import io.usher.proto.v1.Launch;
+import io.usher.proto.v1.LogonOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows each admitted logon until it has succeeded or failed, and puts the outcomes and the results of the host's
+ * checks into inventories. It also closes a portal's client that xrdp would leave at a logon or error window. Used by
+ * the loop alone.
+ */
+final class LogonWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogonWatch.class);
+
+    /** A desktop that cannot start mostly exits within this time. */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private final Optional<HealthMonitor> monitor;
+    private final Presence presence;
+    private final Supplier<List<InventoryEntry>> entries;
+    private final Map<SessionId, Logon> logons = new TreeMap<>();
+    private final List<HealthReport.Logon> outcomes = new ArrayList<>();
+    /** Sessions whose clients are closed once the brokers know why, since a portal asks them at once. */
+    private final Set<SessionId> closing = new TreeSet<>();
+
+    private Set<Long> daemons = Set.of();
+    private List<HealthProblem> problems = List.of();
+    private List<HealthProblem> reported = List.of();
+
+    /** @param desktopSince when its desktop was first seen */
+    private record Logon(
+            Fence fence, RedeemResult admission, boolean isNew, boolean isOfPortal, Optional<Duration> desktopSince) {
+
+        Logon withDesktop(Duration now) {
+            return new Logon(fence, admission, isNew, isOfPortal, Optional.of(desktopSince.orElse(now)));
+        }
+    }
+
+    /** @param monitor empty for a host that reports no health */
+    LogonWatch(Optional<HealthMonitor> monitor, Presence presence, Supplier<List<InventoryEntry>> entries) {
+        this.monitor = monitor;
+        this.presence = presence;
+        this.entries = entries;
+    }
+
+    void admitted(Ticket ticket, RedeemResult result) {
+        if (monitor.isPresent()) {
+            String name = AgentResourceNames.session(ticket.session());
+            closing.remove(ticket.session());
+            logons.put(
+                    ticket.session(),
+                    new Logon(
+                            ticket.fence(),
+                            result,
+                            presence.desktop(name).isEmpty(),
+                            presence.takePortalLogon(name),
+                            Optional.empty()));
+        }
+    }
+
+    /** Records the outcome of a logon. While the brokers are away, later ones are dropped. */
+    void ended(SessionId session, LogonOutcome outcome) {
+        logons.remove(session);
+        if (outcome == LogonOutcome.LOGON_OUTCOME_NO_DESKTOP || outcome == LogonOutcome.LOGON_OUTCOME_NO_RESPONSE) {
+            monitor.ifPresent(HealthMonitor::suspect);
+        }
+        if (monitor.isPresent() && outcomes.size() < MAX_LOGONS) {
+            outcomes.add(HealthReport.Logon.newBuilder()
+                    .setSession(AgentResourceNames.session(session))
+                    .setOutcome(outcome)
+                    .build());
+        }
+    }
+
+    /** Handles a new observation of the host. */
+    void observed(XrdpStatus xrdp, Duration now) {
+        closeFailed();
+        if (!xrdp.daemons().equals(daemons)) {
+            daemons = xrdp.daemons();
+            monitor.ifPresent(HealthMonitor::suspect);
+        }
+        poll();
+        if (logons.isEmpty()) {
+            return;
+        }
+        Map<String, InventoryEntry> present = new HashMap<>();
+        entries.get().forEach(entry -> present.put(entry.getSession(), entry));
+        Map.copyOf(logons).forEach((session, logon) -> {
+            InventoryEntry entry = present.get(AgentResourceNames.session(session));
+            if (entry == null) {
+                logons.remove(session);
+            } else if (presence.isArriving(session)) {
+                failure(session, xrdp)
+                        .filter(outcome -> logon.isOfPortal())
+                        .ifPresent(outcome -> abort(session, outcome));
+            } else {
+                followDesktop(session, logon.withDesktop(now), entry, now);
+            }
+        });
+    }
+
+    /** The user of an RDP client can read xrdp's message and try again, so this applies to portals only. */
+    private Optional<LogonOutcome> failure(SessionId session, XrdpStatus xrdp) {
+        if (presence.isUnserved(session, xrdp.denied())) {
+            return Optional.of(LogonOutcome.LOGON_OUTCOME_DENIED);
+        }
+        boolean isHopeless = presence.isUnserved(session, xrdp.failed())
+                || (!xrdp.hasSessionManager()
+                        && problems.stream()
+                                .anyMatch(problem -> problem.getCause() == Cause.CAUSE_SESSION_MANAGER_DOWN));
+        return isHopeless ? Optional.of(LogonOutcome.LOGON_OUTCOME_NO_DESKTOP) : Optional.empty();
+    }
+
+    private void abort(SessionId session, LogonOutcome outcome) {
+        LOG.warn("the logon to session={} failed: {}", session, outcome);
+        ended(session, outcome);
+        presence.cameToNothing(session);
+        closing.add(session);
+    }
+
+    /** A published application that fails says nothing about the host. */
+    private void followDesktop(SessionId session, Logon logon, InventoryEntry entry, Duration now) {
+        boolean hasFailed =
+                entry.getFailedLaunch().getFence().equals(logon.fence().toString());
+        boolean isDesktop = logon.admission().getLaunch().getKind() == Launch.Kind.KIND_DESKTOP;
+        if (logon.isNew() && hasFailed && isDesktop && entry.getFailedLaunch().hasExitCode()) {
+            ended(session, LogonOutcome.LOGON_OUTCOME_NO_DESKTOP);
+        } else if (!logon.isNew() || hasFailed) {
+            logons.remove(session);
+        } else if (now.minus(logon.desktopSince().orElseThrow()).compareTo(SETTLING) >= 0
+                && entry.getOpenResources().getStartingCount() == 0) {
+            ended(session, LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
+        } else {
+            logons.put(session, logon);
+        }
+    }
+
+    /** Starts the checks that are due. Returns whether the brokers lack any result. */
+    boolean poll() {
+        problems = monitor.map(HealthMonitor::poll).orElse(List.of());
+        return !outcomes.isEmpty() || !problems.equals(reported);
+    }
+
+    Optional<HealthReport> report() {
+        return monitor.map(present -> HealthReport.newBuilder()
+                .addAllProblems(problems)
+                .addAllLogons(outcomes)
+                .build());
+    }
+
+    /** The brokers have answered the inventory with this report. */
+    void delivered(HealthReport report) {
+        reported = report.getProblemsList();
+        outcomes.subList(0, report.getLogonsCount()).clear();
+        if (outcomes.isEmpty()) {
+            closeFailed();
+        }
+    }
+
+    private void closeFailed() {
+        closing.forEach(presence::closeClients);
+        closing.clear();
+    }
+}

@@ -1,0 +1,136 @@
+package io.usher.node.agent.health;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.usher.core.model.health.HealthReport;
+import io.usher.node.process.BootClock;
+import io.usher.proto.v1.HealthProblem;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs health checks when they are due, and keeps their results. Each check has at most one run at a time, on a thread
+ * of its own, so that one that hangs delays nothing else. No method blocks. Thread-safe.
+ */
+public final class HealthMonitor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+
+    /** Between runs of a check that fails or is suspected. Also limits how often users can cause a run. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    /** Leaves a probe the time to report its own timeout. */
+    private static final Duration OVERDUE = HealthCheck.TIMEOUT.plusSeconds(1);
+
+    static final Executor THREADS = Executors.newCachedThreadPool(new DefaultThreadFactory("health-check", true));
+
+    private final List<Tracked> checks;
+    private final BootClock clock;
+    private final Executor threads;
+
+    public HealthMonitor(List<HealthCheck> checks, BootClock clock) {
+        this(checks, clock, THREADS);
+    }
+
+    HealthMonitor(List<HealthCheck> checks, BootClock clock, Executor threads) {
+        this.checks = checks.stream().map(Tracked::new).toList();
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /** Starts the checks that are due, and returns the problems that are known. */
+    public synchronized List<HealthProblem> poll() {
+        Duration now = clock.sinceBoot();
+        checks.forEach(tracked -> tracked.poll(now));
+        return checks.stream()
+                .flatMap(tracked -> tracked.problem.stream())
+                .limit(HealthReport.MAX_PROBLEMS)
+                .toList();
+    }
+
+    /** Has all checks run soon, since something points to a problem. */
+    public synchronized void suspect() {
+        checks.forEach(tracked -> tracked.isSuspected = true);
+    }
+
+    /** Runs all checks now, or joins their present runs. Returns their results by name, in order. */
+    synchronized Map<String, CompletableFuture<CheckResult>> runAll() {
+        Map<String, CompletableFuture<CheckResult>> results = new LinkedHashMap<>();
+        Duration now = clock.sinceBoot();
+        for (Tracked tracked : checks) {
+            if (tracked.run.isDone()) {
+                tracked.start(now);
+            }
+            results.put(
+                    tracked.check.name(),
+                    tracked.isOverdue(now)
+                            ? CompletableFuture.completedFuture(tracked.check.timedOut())
+                            : tracked.run.copy());
+        }
+        return results;
+    }
+
+    /** Guarded by the monitor. */
+    private final class Tracked {
+        private final HealthCheck check;
+        private CompletableFuture<CheckResult> run = CompletableFuture.completedFuture(CheckResult.passed(""));
+        private Optional<Duration> started = Optional.empty();
+        private Optional<HealthProblem> problem = Optional.empty();
+        private boolean isSuspected;
+
+        Tracked(HealthCheck check) {
+            this.check = check;
+        }
+
+        void poll(Duration now) {
+            if (isOverdue(now)) {
+                take(check.timedOut());
+            } else if (run.isDone()) {
+                take(run.join());
+                if (hasElapsed((isSuspected || problem.isPresent()) ? RETRY_INTERVAL : check.interval(), now)) {
+                    start(now);
+                }
+            }
+        }
+
+        boolean isOverdue(Duration now) {
+            return !run.isDone() && hasElapsed(OVERDUE, now);
+        }
+
+        private boolean hasElapsed(Duration time, Duration now) {
+            return started.map(at -> now.minus(at).compareTo(time) >= 0).orElse(true);
+        }
+
+        void start(Duration now) {
+            started = Optional.of(now);
+            isSuspected = false;
+            run = CompletableFuture.supplyAsync(check.probe(), threads).exceptionally(defect -> {
+                LOG.error("could not run the health check '{}'", check.name(), defect);
+                return CheckResult.passed("not checked; the agent's log says why");
+            });
+        }
+
+        /**
+         * The first detail of a cause stays: one that changes with each run would write to the site's log each time.
+         */
+        private void take(CheckResult result) {
+            if (result.cause().equals(problem.map(HealthProblem::getCause))) {
+                return;
+            }
+            problem = result.cause()
+                    .map(cause -> HealthProblem.newBuilder()
+                            .setCause(cause)
+                            .setDetail(result.detail())
+                            .build());
+            problem.ifPresentOrElse(
+                    found -> LOG.warn("the health check '{}' fails: {}", check.name(), found.getDetail()),
+                    () -> LOG.info("the health check '{}' passes again", check.name()));
+        }
+    }
+}

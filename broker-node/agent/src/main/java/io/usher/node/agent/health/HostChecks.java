@@ -1,0 +1,90 @@
+package io.usher.node.agent.health;
+
+import io.usher.node.agent.config.AgentConfig;
+import io.usher.node.agent.launch.HelperSetup;
+import io.usher.node.agent.logon.XrdpExtras;
+import io.usher.node.agent.session.SesmanFile;
+import io.usher.node.agent.session.SessionSource;
+import io.usher.node.process.BootClock;
+import io.usher.node.telemetry.BuildVersion;
+import io.usher.proto.v1.HostCheckResult;
+import io.usher.proto.v1.HostCheckResult.Step;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The checks of one host, and the report for {@code usher host check}.
+ *
+ * @param features further steps of the report; may block
+ */
+public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
+
+    /** Shorter than the broker's timeout. */
+    private static final long REPORT_MILLIS = 4_000;
+
+    /** Without an RDP listener the agent does not know the RDP server, and the host may serve another protocol. */
+    public static HostChecks ofThisMachine(AgentConfig config, SessionSource sessions, BootClock clock) {
+        AgentConfig.Health health = config.health();
+        boolean isXrdp = config.source() instanceof AgentConfig.Source.Xrdp;
+        List<HealthCheck> checks = new ArrayList<>();
+        config.door().ifPresent(door -> checks.add(RdpServerCheck.of(door.sessionHost(), health.interval())));
+        if (isXrdp) {
+            checks.add(SesmanCheck.of(
+                    SesmanFile::addresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
+        }
+        health.directories().forEach(directory -> checks.add(DiskCheck.of(directory, health.minFreeBytes())));
+        health.program().ifPresent(program -> checks.add(ProgramCheck.of(program, health.interval())));
+        return new HostChecks(
+                new HealthMonitor(checks, clock),
+                isXrdp
+                        ? new XrdpFeatures(new XrdpExtras(Path.of("/")), HelperSetup.ofThisMachine(), sessions)::steps
+                        : List::of);
+    }
+
+    /** Runs everything now. Does not block. */
+    public CompletionStage<HostCheckResult> report() {
+        List<CompletableFuture<List<Step>>> parts = new ArrayList<>();
+        monitor.runAll()
+                .forEach((name, run) -> parts.add(inTime(name, run.thenApply(result -> List.of(step(name, result))))));
+        parts.add(CompletableFuture.completedFuture(List.of(ok("agent version", BuildVersion.text()))));
+        parts.add(inTime("features", CompletableFuture.supplyAsync(features, HealthMonitor.THREADS)));
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> HostCheckResult.newBuilder()
+                        .addAllSteps(parts.stream()
+                                .flatMap(part -> part.join().stream())
+                                .toList())
+                        .build());
+    }
+
+    private static CompletableFuture<List<Step>> inTime(String name, CompletableFuture<List<Step>> steps) {
+        Step late = warning(name, "no result within 4 seconds", "'usher host get' shows whether the host is unhealthy");
+        return steps.completeOnTimeout(List.of(late), REPORT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static Step step(String name, CheckResult result) {
+        Step.Builder step = ok(name, result.detail()).toBuilder();
+        result.cause()
+                .ifPresent(cause -> step.setResult(Step.Result.RESULT_FAILED).setCause(cause));
+        return step.build();
+    }
+
+    static Step ok(String name, String detail) {
+        return Step.newBuilder()
+                .setName(name)
+                .setResult(Step.Result.RESULT_OK)
+                .setDetail(detail)
+                .build();
+    }
+
+    static Step warning(String name, String detail, String remedy) {
+        return ok(name, detail).toBuilder()
+                .setResult(Step.Result.RESULT_WARNING)
+                .setRemedy(remedy)
+                .build();
+    }
+}

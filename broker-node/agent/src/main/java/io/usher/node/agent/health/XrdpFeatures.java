@@ -1,0 +1,71 @@
+package io.usher.node.agent.health;
+
+import io.usher.node.agent.launch.HelperSetup;
+import io.usher.node.agent.logon.XrdpExtras;
+import io.usher.node.agent.session.BoundedCommand;
+import io.usher.node.agent.session.SessionScripts;
+import io.usher.node.agent.session.SessionSource;
+import io.usher.node.agent.session.SessionSourceException;
+import io.usher.proto.v1.HostCheckResult.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What an xrdp host offers beyond a logon. Nothing here affects its health. */
+record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource sessions) {
+
+    private static final BoundedCommand BRIEF = new BoundedCommand(Duration.ofSeconds(2), 64 << 10);
+
+    /** Blocks while it reads files and runs programs. */
+    List<Step> steps() {
+        List<Step> steps = new ArrayList<>(List.of(
+                version(),
+                feature("applications", helper.problem()),
+                feature(
+                        "sound",
+                        unless(
+                                extras.hasSound(),
+                                "with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp")),
+                feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
+                feature("screen sharing", sharingProblem())));
+        List<Integer> orphans = sessions.xrdp().orphanedDisplays();
+        if (!orphans.isEmpty()) {
+            steps.add(HostChecks.warning(
+                    "desktops",
+                    "xrdp-sesman was restarted, and cannot reconnect users to the displays " + orphans,
+                    "end these desktops on the host once their users have saved their work"));
+        }
+        return steps;
+    }
+
+    private static Step version() {
+        try {
+            return HostChecks.ok(
+                    "xrdp version",
+                    BRIEF.run(List.of("xrdp", "--version")).lines().findFirst().orElse(""));
+        } catch (SessionSourceException e) {
+            return HostChecks.warning("xrdp version", String.valueOf(e.getMessage()), "put xrdp on the agent's PATH");
+        }
+    }
+
+    private static Optional<String> sharingProblem() {
+        try {
+            String missing = BRIEF.run(
+                            List.of(SessionScripts.installed("share-screen").toString(), "--missing"))
+                    .strip();
+            return unless(missing.isEmpty(), "install " + missing);
+        } catch (SessionSourceException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Optional<String> unless(boolean isAvailable, String remedy) {
+        return isAvailable ? Optional.empty() : Optional.of(remedy);
+    }
+
+    private static Step feature(String name, Optional<String> remedy) {
+        return remedy.map(text -> HostChecks.warning(name, "not available", text))
+                .orElseGet(() -> HostChecks.ok(name, "available"));
+    }
+}

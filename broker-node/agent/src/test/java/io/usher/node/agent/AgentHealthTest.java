@@ -1,0 +1,132 @@
+package io.usher.node.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.usher.core.model.security.UserName;
+import io.usher.node.agent.health.CheckResult;
+import io.usher.node.agent.health.HealthCheck;
+import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.agent.session.XDisplay;
+import io.usher.node.agent.session.XrdpStatus;
+import io.usher.proto.v1.ConnectRequest.MessageCase;
+import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.HealthProblem.Cause;
+import io.usher.proto.v1.LogonOutcome;
+import io.usher.proto.v1.PrepareLogonRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the brokers learn about checks and logons. */
+@Timeout(30)
+class AgentHealthTest {
+
+    private static final Map<String, Duration> ALICE_FROM_NOW_ON = Map.of("Alice", Duration.ofDays(100_000));
+    private static final CheckResult DOWN = CheckResult.failed(Cause.CAUSE_SESSION_MANAGER_DOWN, "not running");
+
+    private final AgentFixture fixture = new AgentFixture();
+    private volatile CheckResult result = CheckResult.passed("fine");
+
+    @BeforeEach
+    void start() {
+        fixture.startAnewWith(new HealthCheck("session manager", Duration.ofDays(1), DOWN, () -> result));
+        fixture.awaitLease();
+        fixture.answerRedemptions(FakeBroker.entryFor("alice"));
+    }
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    @Test
+    void checksAgainWhenADaemonChangesAndClosesThePortalThatWaitsInVain() {
+        CompletableFuture<Void> closed = logOnFromPortal();
+        result = DOWN;
+        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), false, List.of(), Map.of(), Map.of());
+
+        await().until(closed::isDone);
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_DESKTOP);
+        assertThat(fixture.current().lastInventory().getHealth().getProblems(0).getDetail())
+                .isEqualTo("not running");
+        assertThat(fixture.current().lastInventory().getEntriesList()).isEmpty();
+    }
+
+    @Test
+    void closesAPortalWhosePasswordIsRefused() {
+        CompletableFuture<Void> closed = logOnFromPortal();
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(), ALICE_FROM_NOW_ON, Map.of());
+
+        await().until(closed::isDone);
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED);
+    }
+
+    @Test
+    void letsTheUserOfAnRdpClientTypeAgainAndReportsTheDesktopThatLasts() {
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(), ALICE_FROM_NOW_ON, Map.of());
+        CompletableFuture<Void> closed = logOn();
+        awaitObservations();
+        fixture.sessions.arrive(new UserName("alice"));
+        awaitObservations();
+        fixture.sleep(Duration.ofSeconds(5));
+
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
+        assertThat(closed).isNotDone();
+    }
+
+    @Test
+    void reportsAnRdpServerThatDoesNotRespond() {
+        fixture.turnAway(AgentFixture.ticket(100));
+
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_RESPONSE);
+    }
+
+    @Test
+    void admitsNoSecondClientToADesktopThatOutlivedItsSessionManager() throws SessionSourceException {
+        var unused = logOn();
+        fixture.sessions.arrive(new UserName("alice"));
+        fixture.displays.put(fixture.sessions.keys().get(0), new XDisplay(10, Duration.ZERO, Optional.empty()));
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(10), Map.of(), Map.of());
+        awaitObservations();
+
+        assertThat(fixture.admit(AgentFixture.ticket(101))).isEqualTo(new Entry.Denied("desktop_orphaned"));
+    }
+
+    private CompletableFuture<Void> logOnFromPortal() {
+        fixture.current()
+                .say(ConnectResponse.newBuilder()
+                        .setQuestion(ConnectResponse.Question.newBuilder()
+                                .setPrepareLogon(
+                                        PrepareLogonRequest.newBuilder().setSession("sessions/s-50-0")))
+                        .build());
+        fixture.awaitHeard(MessageCase.ANSWER);
+        return logOn();
+    }
+
+    private CompletableFuture<Void> logOn() {
+        Entry.Granted entry = (Entry.Granted) fixture.admit(AgentFixture.ticket(100));
+        return fixture.connect(entry.session()).toCompletableFuture();
+    }
+
+    private void awaitObservations() {
+        int looks = fixture.looks.get();
+        await().until(() -> fixture.looks.get() > looks + 3);
+    }
+
+    private void awaitOutcome(LogonOutcome expected) {
+        await().untilAsserted(() -> assertThat(Stream.of(fixture.broker, fixture.other)
+                        .flatMap(broker -> broker.heard(MessageCase.INVENTORY).stream())
+                        .flatMap(message -> message.getInventory().getHealth().getLogonsList().stream())
+                        .map(logon -> logon.getOutcome()))
+                .containsOnly(expected));
+    }
+}
