@@ -35,6 +35,18 @@ test("an empty region and sound do not reach the client, wherever a message ends
   }
 });
 
+test("the clipboard's Monitor Ready is noticed, and the dynamic channels of the logon window are not", () => {
+  const onChannel = (data) => Uint8Array.of(
+    3, 0, 0, 22 + data.length, 2, 0xf0, 0x80, 0x68, 0, 1, 3, 0xec, 0x70, 8 + data.length,
+    ...words(data.length, 0, 3, 0), ...data);
+  let noticed = 0;
+  const stream = new HostStream({ take: () => false }, () => noticed++);
+  stream.filter(onChannel(words(0x50, 2, 0, 0, 0, 0)));
+  assert.equal(noticed, 0);
+  stream.filter(onChannel(words(1, 0, 0, 0)));
+  assert.equal(noticed, 1);
+});
+
 test("an empty region in the first tile draws no pixel of that tile", () => {
   assert.deepEqual(filter(frame([[5, 5, 0, 0]])), frame([[0x4000, 0x4000, 1, 1]]));
 });

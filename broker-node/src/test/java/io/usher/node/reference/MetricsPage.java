@@ -13,6 +13,8 @@ import io.prometheus.metrics.model.snapshots.Label;
 import io.prometheus.metrics.model.snapshots.MetricFamilyDescriptor;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.usher.client.SiteClient;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.api.server.CallMetrics;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.acme.CertificateMetrics;
@@ -48,6 +50,7 @@ final class MetricsPage {
             | --- | --- |
             | `outcome` of calls and streams | The gRPC status in lower case, such as `ok` or `not_found`. |
             | `outcome` of commands | `done`, `refused` by a rule, or why there was no result, such as `no_primary`. |
+            | `outcome` of logons | `succeeded`, `unreachable`, `no_response`, `no_desktop` or `denied`. |
             | `peer` | The id of another broker. |
             | `listen`, `resource` | A port of the gateway, and the resource that it publishes. |
             | `reason` | Why an [RDP connection](errors.md#rdp-connections) was refused. |
@@ -87,6 +90,9 @@ final class MetricsPage {
         List<List<String>> rows = new ArrayList<>(scraped(ports.collect()));
         rows.addAll(declared(create("io.usher.node.gateway.portal.PortalMetrics", new PrometheusRegistry())));
         rows.addAll(declared(create("io.usher.node.gateway.portal.tunnel.TunnelMetrics", new PrometheusRegistry())));
+        try (SiteClient neverCalled = SiteClient.to("127.0.0.1:1").build()) {
+            rows.addAll(declared(new LogonReports(neverCalled, new PrometheusRegistry())));
+        }
         rows.addAll(declared(new CertificateMetrics(new PortalFiles(Path.of("missing")))));
         return rows;
     }

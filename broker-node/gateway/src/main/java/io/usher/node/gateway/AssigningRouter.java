@@ -5,6 +5,7 @@ import io.usher.node.config.Address;
 import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.Fallback;
 import io.usher.node.rdp.Router;
 import io.usher.node.rdp.Routing;
 import io.usher.node.wire.HostNames;
@@ -13,6 +14,8 @@ import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.Route;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +47,7 @@ public final class AssigningRouter implements Router {
 
     private final Settings settings;
     private final SessionRequests requests;
+    private final LogonReports reports;
     private final NamedUsers named;
     private final TruncatedNames cutNames;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -58,7 +63,8 @@ public final class AssigningRouter implements Router {
     public record Settings(String resource, String gateway, boolean keepsDomain, int usersPerAddress) {}
 
     /** Creates a router that asks brokers. */
-    public AssigningRouter(Settings settings, SessionRequests requests) {
+    public AssigningRouter(Settings settings, SessionRequests requests, LogonReports reports) {
+        this.reports = reports;
         this.settings = settings;
         this.requests = requests;
         Executor later = CompletableFuture.delayedExecutor(NamedUsers.SEAT_HELD.toSeconds(), TimeUnit.SECONDS);
@@ -100,13 +106,55 @@ public final class AssigningRouter implements Router {
             named.left(address, user);
             listener.left(wasAnswered);
         };
+        return assign(user, address, leaving, HostFailover.first(reports)).whenComplete((direction, failure) -> {
+            if (!(direction instanceof Direction.To)) {
+                named.left(address, user);
+            }
+        });
+    }
+
+    private CompletionStage<Direction> assign(
+            String user, InetAddress address, ConnectionListener listener, HostFailover failover) {
+        // The listener of the first assignment hears of the client's end, whichever host it gets.
+        Supplier<CompletionStage<Direction>> again = () -> assign(user, address, wasAnswered -> {}, failover.next());
         return requests.ask(request(user, address))
-                .thenApplyAsync(answer -> direction(answer, user, leaving), LOOKUPS)
-                .whenComplete((direction, failure) -> {
-                    if (!(direction instanceof Direction.To)) {
-                        named.left(address, user);
-                    }
-                });
+                .thenComposeAsync(
+                        answer -> answer instanceof SessionRequests.Answer.Granted granted
+                                ? direction(new Attempt(granted.assignment(), listener, failover, again), user, address)
+                                : refusal((SessionRequests.Answer.Refused) answer, user),
+                        LOOKUPS);
+    }
+
+    private record Attempt(
+            Assignment assignment,
+            ConnectionListener listener,
+            HostFailover failover,
+            Supplier<CompletionStage<Direction>> again)
+            implements ConnectionListener, Fallback {
+        @Override
+        public Optional<Fallback> fallback() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public Duration connectTimeout() {
+            return Duration.ofMillis(HostFailover.CONNECT_MILLIS);
+        }
+
+        @Override
+        public CompletionStage<Boolean> failed(Throwable cause) {
+            return failover.failed(assignment, cause);
+        }
+
+        @Override
+        public CompletionStage<Direction> redirect() {
+            return again.get();
+        }
+
+        @Override
+        public void left(boolean wasAnswered) {
+            listener.left(wasAnswered);
+        }
     }
 
     /** The name as session hosts know it. Clients write the domain before a backslash or after an at sign. */
@@ -130,27 +178,34 @@ public final class AssigningRouter implements Router {
                 .build();
     }
 
-    private Direction direction(SessionRequests.Answer answer, String user, ConnectionListener listener) {
-        if (answer instanceof SessionRequests.Answer.Refused refused) {
-            if (refused.reason().equals(NO_SECOND_FACTOR) && !hasWarned.getAndSet(true)) {
-                LOG.warn(
-                        "the site requires a second factor, so the port for {} admits RDP clients only from exempt"
-                                + " networks; remove the port unless such clients need it",
-                        settings.resource());
-            }
-            return new Direction.Away(refused.reason(), about(user) + ": " + refused.message());
+    private CompletionStage<Direction> refusal(SessionRequests.Answer.Refused refused, String user) {
+        if (refused.reason().equals(NO_SECOND_FACTOR) && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "the site requires a second factor, so the port for {} admits RDP clients only from exempt"
+                            + " networks; remove the port unless such clients need it",
+                    settings.resource());
         }
-        Assignment assignment = ((SessionRequests.Answer.Granted) answer).assignment();
+        return away(refused.reason(), about(user) + ": " + refused.message());
+    }
+
+    private CompletionStage<Direction> direction(Attempt attempt, String user, InetAddress client) {
+        Assignment assignment = attempt.assignment();
         List<InetSocketAddress> addresses = endpoints(assignment).stream()
                 .map(Address::parse)
                 .flatMap(address -> HostNames.resolve(address.host(), address.port()).stream())
                 .toList();
-        return addresses.isEmpty()
-                ? new Direction.Away("unknown_host", about(user) + ": no address for " + assignment.getEndpoint())
-                : new Direction.To(
-                        assignment.getSession(),
-                        new Direction.Way(addresses, Optional.of(assignment.getTicket())),
-                        listener);
+        if (addresses.isEmpty()) {
+            return attempt.failed(new UnknownHostException("cannot resolve the name"))
+                    .thenCompose(mayRetry -> mayRetry
+                            ? assign(
+                                    user,
+                                    client,
+                                    attempt.listener(),
+                                    attempt.failover().next())
+                            : away("unknown_host", about(user) + ": no address for " + assignment.getEndpoint()));
+        }
+        Direction.Way way = new Direction.Way(addresses, Optional.of(assignment.getTicket()));
+        return CompletableFuture.completedFuture(new Direction.To(assignment.getSession(), way, attempt));
     }
 
     /**

@@ -18,6 +18,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.ListenerSettings;
@@ -364,10 +365,11 @@ class AssigningRouterTest {
     }
 
     private RdpListener open(AssigningRouter.Settings settings, Duration limit, String... brokers) throws IOException {
-        SessionRequests sessions = new SessionRequests(client(limit, brokers));
+        SiteClient client = client(limit, brokers);
+        AssigningRouter router = new AssigningRouter(
+                settings, new SessionRequests(client), new LogonReports(client, new PrometheusRegistry()));
         InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        RdpListener listener = RdpListener.open(
-                listen, AcceptedClients.DEFAULT, LIMITS, LIMITS.waiting(), new AssigningRouter(settings, sessions));
+        RdpListener listener = RdpListener.open(listen, AcceptedClients.DEFAULT, LIMITS, LIMITS.waiting(), router);
         opened.add(listener);
         return listener;
     }

@@ -1,6 +1,7 @@
 package io.usher.node.rdp;
 
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -14,6 +15,11 @@ public interface ConnectionListener {
      */
     default CompletionStage<Boolean> isInVain() {
         return CompletableFuture.completedFuture(false);
+    }
+
+    /** Empty if the client is refused when its session host fails. */
+    default Optional<Fallback> fallback() {
+        return Optional.empty();
     }
 
     /** Completes when the gateway has to close the connection, as when an administrator disconnects the user. */

@@ -7,12 +7,16 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import io.usher.node.wire.Sockets;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +36,11 @@ final class ProxiedConnection {
     private Optional<InetAddress> counted = Optional.empty();
     private boolean waiting = true;
     private Optional<SocketAddress> starting = Optional.empty();
+    private boolean wasAdmitted;
     private boolean wasAnswered;
+    /** Completes when the current session host has failed, or the client has left. */
+    private CompletableFuture<Void> attempt = new CompletableFuture<>();
+
     private OptionalLong connectingSince = OptionalLong.empty();
 
     ProxiedConnection(Channel client, RdpListener.Shared shared) {
@@ -42,6 +50,7 @@ final class ProxiedConnection {
         client.closeFuture().addListener(closed -> {
             stopWaiting();
             stopStarting();
+            attempt.complete(null);
         });
     }
 
@@ -60,9 +69,11 @@ final class ProxiedConnection {
             shared.refusals().close(client, new Direction.Away("no_tls", "the client offers no TLS"));
             return;
         }
-        var answer = shared.router()
-                .direct(packet.routing(), ClientOrigin.of(client))
-                .toCompletableFuture();
+        follow(packet, shared.router().direct(packet.routing(), ClientOrigin.of(client)));
+    }
+
+    private void follow(FirstPacket packet, CompletionStage<Direction> directed) {
+        var answer = directed.toCompletableFuture();
         answer.thenAccept(this::tellWhenLeft);
         var decision = answer.copy() // The time limit applies to this copy; the router's future stays as it is.
                 .orTimeout(shared.limits().decision().toMillis(), TimeUnit.MILLISECONDS);
@@ -75,9 +86,6 @@ final class ProxiedConnection {
         if (direction instanceof Direction.To admitted) {
             admitted.listener().end().thenRun(client::close);
             client.closeFuture().addListener(closed -> {
-                if (hasGivenUp()) {
-                    foundNobody(admitted);
-                }
                 admitted.listener().left(wasAnswered);
             });
         }
@@ -102,7 +110,10 @@ final class ProxiedConnection {
 
     private void answered(FirstPacket packet, @Nullable Direction direction, @Nullable Throwable failure) {
         if (direction instanceof Direction.To admitted) {
-            shared.counters().admitted();
+            if (!wasAdmitted) {
+                wasAdmitted = true;
+                shared.counters().admitted();
+            }
             LOG.info(
                     "admitted client={} session={} to={}", ClientOrigin.of(client), admitted.session(), admitted.way());
             shared.throttle()
@@ -126,6 +137,13 @@ final class ProxiedConnection {
             return;
         }
         connectingSince = OptionalLong.of(System.nanoTime());
+        attempt = new CompletableFuture<>();
+        attempt.thenRun(() -> {
+            if (!client.isOpen() && hasGivenUp()) {
+                foundNobody(admitted);
+                admitted.listener().fallback().ifPresent(fallback -> fallback.failed(late()));
+            }
+        });
         admitted.listener()
                 .isInVain()
                 .thenAcceptAsync(
@@ -143,26 +161,37 @@ final class ProxiedConnection {
     }
 
     private void reach(FirstPacket packet, Direction.To admitted) {
+        CompletableFuture<Void> current = attempt;
         Future<?> limit = client.eventLoop()
                 .schedule(
-                        () -> turnAway(admitted, "session_host_late"),
+                        () -> failOver(packet, admitted, "session_host_late", late()),
                         shared.limits().connect().toNanos(),
                         TimeUnit.NANOSECONDS);
-        client.closeFuture().addListener(closed -> limit.cancel(false));
-        Bootstrap bootstrap = new Bootstrap()
-                .group(client.eventLoop())
-                .option(ChannelOption.AUTO_READ, false)
-                .handler(new FirstAnswer(
-                        client,
-                        packet.offersTls(),
-                        () -> {
-                            wasAnswered = true;
-                            connectingSince = OptionalLong.empty();
-                            admitted.listener().answered();
-                            limit.cancel(false);
-                            stopStarting();
-                        },
-                        () -> turnAway(admitted, "session_host_down")));
+        current.thenRun(() -> limit.cancel(false));
+        Runnable answered = () -> {
+            wasAnswered = true;
+            connectingSince = OptionalLong.empty();
+            admitted.listener().answered();
+            limit.cancel(false);
+            stopStarting();
+        };
+        Runnable closed = () -> {
+            if (!current.isDone()) {
+                failOver(packet, admitted, "session_host_down", new IOException("closed without a response"));
+            }
+        };
+        connect(
+                packet,
+                admitted,
+                bootstrap(admitted).handler(new FirstAnswer(client, packet.offersTls(), answered, closed)));
+    }
+
+    private static IOException late() {
+        return new IOException("no response in time");
+    }
+
+    private Bootstrap bootstrap(Direction.To admitted) {
+        Bootstrap bootstrap = new Bootstrap().group(client.eventLoop()).option(ChannelOption.AUTO_READ, false);
         if (Sockets.isFile(admitted.way().addresses().get(0))) {
             bootstrap.channel(Sockets.connectingToFile());
         } else {
@@ -170,12 +199,17 @@ final class ProxiedConnection {
             Sockets.endWhenSilent(bootstrap::option);
         }
         int addresses = admitted.way().addresses().size();
-        if (addresses > 1) {
+        Optional<Duration> timeout = admitted.listener().fallback().map(Fallback::connectTimeout);
+        if (timeout.isPresent()) {
+            bootstrap.option(
+                    ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                    Math.toIntExact(timeout.get().toMillis()));
+        } else if (addresses > 1) {
             // An address that neither accepts the connection nor refuses it leaves the others their share of the time.
             long share = shared.limits().connect().toMillis() / addresses;
             bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(share));
         }
-        connect(packet, admitted, bootstrap);
+        return bootstrap;
     }
 
     /** Tries the first address of a route, and then the remaining ones. */
@@ -185,7 +219,8 @@ final class ProxiedConnection {
         List<? extends SocketAddress> others =
                 way.addresses().subList(1, way.addresses().size());
         ChannelFuture connecting = bootstrap.connect(address);
-        client.closeFuture().addListener(closed -> connecting.channel().close());
+        CompletableFuture<Void> current = attempt;
+        current.thenRun(() -> connecting.channel().close());
         connecting.addListener(connected -> {
             if (connected.isSuccess()) {
                 Channel host = connecting.channel();
@@ -194,16 +229,43 @@ final class ProxiedConnection {
                 }
                 host.pipeline().addLast(new ScreenWatch(admitted.listener()));
                 splice(packet.routed(way.ticket()), host);
-            } else if (client.isOpen()) {
+            } else if (!current.isDone()) {
                 LOG.warn(
                         "session host {} refused the connection: {}", address, Sockets.errorMessage(connected.cause()));
                 if (others.isEmpty()) {
-                    turnAway(admitted, "session_host_down");
+                    failOver(packet, admitted, "session_host_down", connected.cause());
                 } else {
                     connect(packet, admitted.by(new Direction.Way(others, way.ticket())), bootstrap);
                 }
             }
         });
+    }
+
+    /** The client has received nothing yet, so another host can answer its first packet. */
+    private void failOver(FirstPacket packet, Direction.To admitted, String reason, Throwable cause) {
+        Optional<Fallback> fallback = admitted.listener().fallback();
+        if (fallback.isEmpty()) {
+            turnAway(admitted, reason);
+            return;
+        }
+        foundNobody(admitted);
+        stopStarting();
+        client.config().setAutoRead(false);
+        Optional.ofNullable(client.pipeline().get(SpliceHandler.class)).ifPresent(client.pipeline()::remove);
+        attempt.complete(null);
+        fallback.get()
+                .failed(cause)
+                .whenCompleteAsync(
+                        (mayRedirect, failure) -> {
+                            if (failure != null) {
+                                answered(packet, null, failure);
+                            } else if (mayRedirect && client.isOpen()) {
+                                follow(packet, fallback.get().redirect());
+                            } else {
+                                shared.refusals().close(client, reason);
+                            }
+                        },
+                        client.eventLoop());
     }
 
     private void turnAway(Direction.To admitted, String reason) {

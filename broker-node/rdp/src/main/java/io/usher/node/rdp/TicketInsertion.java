@@ -8,6 +8,7 @@ import java.util.Optional;
 /** Puts a ticket into the first packet of a client whose bytes do not come from a listener, but through a tunnel. */
 public final class TicketInsertion {
     private final ByteBuf received = Unpooled.buffer();
+    private Optional<FirstPacket> complete = Optional.empty();
 
     /**
      * Takes more of the client's bytes, and returns the packet for the host once it is complete.
@@ -26,7 +27,13 @@ public final class TicketInsertion {
         if (parsed.length() < received.readableBytes()) {
             throw refusal(FirstPacketParsing.Fault.TOO_EARLY);
         }
-        return Optional.of(parsed.packet().routed(Optional.of(ticket)));
+        complete = Optional.of(parsed.packet());
+        return Optional.of(repeat(ticket));
+    }
+
+    /** Returns the complete packet again, with the ticket for another host. */
+    public ByteBuf repeat(String ticket) {
+        return complete.orElseThrow().routed(Optional.of(ticket));
     }
 
     private static ProtocolException refusal(FirstPacketParsing.Fault fault) {

@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogonAnswers {
 
+    /** Gateways recognize a dead RDP server by this text, which agents of earlier releases send too. */
+    public static final String NO_CERTIFICATE = "its session host presents no certificate";
+
     private static final Logger LOG = LoggerFactory.getLogger(LogonAnswers.class);
     private static final int THREADS = 4;
     private static final int MAX_WAITING_PASSWORDS = 32;
@@ -324,7 +327,7 @@ public final class LogonAnswers {
             return failure(Outcome.OUTCOME_TLS_TOO_OLD, String.valueOf(failure.getMessage()));
         }
         String why = failure instanceof TimeoutException ? "no answer in time" : Sockets.errorMessage(failure);
-        return failure(Outcome.OUTCOME_TRY_AGAIN, "its session host presents no certificate: " + why);
+        return failure(Outcome.OUTCOME_TRY_AGAIN, NO_CERTIFICATE + ": " + why);
     }
 
     private static CompletionStage<Answer.Builder> on(Executor threads, Work work) {

@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param gateway name of this gateway, for filtering rules
  */
-record Assigner(SiteClient brokers, String gateway, SessionReachability reachability) {
+record Assigner(SiteClient brokers, String gateway, SessionReachability reachability, LogonReports reports) {
 
     /** Adds to a request who asks, and from where, and sends it. */
     CompletionStage<AssignSessionResponse> assign(

@@ -8,6 +8,7 @@ import io.grpc.protobuf.StatusProto;
 import io.usher.client.ChannelSettings;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.ForwardedStream;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.web.ErrorText;
 import io.usher.node.web.MalformedJsonException;

@@ -2,17 +2,22 @@ package io.usher.node.gateway.portal;
 
 import com.google.common.hash.HashCode;
 import com.google.common.primitives.Ints;
+import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.portal.rdp.DeadServerInterceptor;
 import io.usher.node.gateway.portal.rdp.DesktopRelay;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
@@ -30,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /** The WebSocket of a desktop: connects to the launch's host, and closes when the sign-in ends. Thread-safe. */
 record DesktopRoute(
         SiteClient brokers,
+        LogonReports reports,
         SignInCookies cookies,
         HostConnector connector,
         ListenerProbes probes,
@@ -89,6 +95,11 @@ record DesktopRoute(
                     .map(text -> Launch.open(visitor, text))
                     .compose(this::prepare)
                     .recover(cause -> {
+                        if (DeadServerInterceptor.isDeadServer(Status.fromThrowable(cause))
+                                || CallFailures.reason(cause).equals("agent_unavailable")) {
+                            return Future.failedFuture(
+                                    new RelayException("host_unreachable", CallFailures.message(cause)));
+                        }
                         PortalException refusal = route.replies().refusal(exchange, cause);
                         return Future.failedFuture(
                                 new RelayException(refusal.reason(), String.valueOf(refusal.getMessage())));
@@ -107,10 +118,16 @@ record DesktopRoute(
                                     ? ""
                                     : visitor.secrets().password())
                     .build();
-            return exchange.after(route.brokers().callAsync(LogonServiceGrpc.getPrepareLogonMethod(), request))
+            return exchange.after(route.brokers()
+                            .callAsync(
+                                    LogonServiceGrpc.getPrepareLogonMethod(),
+                                    request,
+                                    route.brokers().timeout(),
+                                    new DeadServerInterceptor()))
                     .onSuccess(this::describe)
                     .onSuccess(host -> isAgentless = !host.getHostName().isEmpty())
-                    .map(host -> destination(launch, host));
+                    .compose(host -> HostPassword.choose(exchange, visitor, route.brokers(), launch, host)
+                            .map(password -> destination(launch, host, password)));
         }
 
         /** A page of an earlier release would take the text for the end of the connection, so a page has to ask. */
@@ -118,11 +135,12 @@ record DesktopRoute(
             if (exchange.context().queryParams().contains("describe-host") && !socket.isClosed()) {
                 socket.writeTextMessage(
                         JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound())
+                                .put("isAgentless", !host.getHostName().isEmpty())
                                 .encode());
             }
         }
 
-        private Destination destination(Launch launch, PrepareLogonResponse host) {
+        private Destination destination(Launch launch, PrepareLogonResponse host, String password) {
             if (host.getLacksAccount()) {
                 throw new PortalException(
                         409, "no_account", "the host of " + launch.session() + " has no account for its user");
@@ -141,16 +159,24 @@ record DesktopRoute(
                     launch.endpoints().stream().map(Address::parse).toList(),
                     launch.ticket(),
                     HashCode.fromBytes(host.getCertificateSha256().toByteArray()),
-                    new LogonData(
-                            host.getAccount(),
-                            host.getOneTimePassword().isEmpty() ? typed : host.getOneTimePassword(),
-                            launch.terms().commandLine(),
-                            keyboard),
+                    new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard),
                     launch.terms().blocked(),
                     // Only PAM knows one-time passwords.
                     host.getOneTimePassword().isEmpty()
                             ? Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed))
                             : Optional.empty());
+        }
+
+        /** The page reports the other failures. This one ejects the host, so the page's word is not enough. */
+        @Override
+        public Future<?> connectFailed(Throwable cause) {
+            LogonOutcome outcome = LogonReports.outcomeOf(cause);
+            if (opened.isEmpty() || isAgentless || outcome != LogonOutcome.LOGON_OUTCOME_UNREACHABLE) {
+                return Future.succeededFuture();
+            }
+            Launch launch = opened.get();
+            return exchange.after(route.reports()
+                    .failed(launch.session(), launch.fence(), outcome, String.valueOf(cause.getMessage())));
         }
 
         /** The desktop stays connected while the brokers are unavailable. */

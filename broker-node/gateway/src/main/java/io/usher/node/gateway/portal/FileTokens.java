@@ -8,6 +8,7 @@ import io.usher.client.CallFailedException;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.HostFailover;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -95,7 +97,11 @@ final class FileTokens implements TunnelAdmission {
             return Future.failedFuture(badToken());
         }
         return Future.fromCompletionStage(signIn(parts.group(1))
-                        .thenCompose(signIn -> assign(signIn, open(parts.group(1), signIn, parts.group(2)), client)))
+                        .thenCompose(signIn -> assign(
+                                signIn,
+                                open(parts.group(1), signIn, parts.group(2)),
+                                client,
+                                HostFailover.first(assigner.reports()))))
                 .recover(cause -> Future.failedFuture(refusal(cause)));
     }
 
@@ -107,7 +113,8 @@ final class FileTokens implements TunnelAdmission {
                 .orElseThrow(FileTokens::badToken);
     }
 
-    private CompletionStage<TunnelTarget> assign(SignIn signIn, FileToken token, InetAddress client) {
+    private CompletionStage<TunnelTarget> assign(
+            SignIn signIn, FileToken token, InetAddress client, HostFailover failover) {
         String user = signIn.getUser();
         if (!token.isFor(client)) {
             throw new RelayException(
@@ -126,7 +133,8 @@ final class FileTokens implements TunnelAdmission {
                 })
                 .thenApply(answer -> {
                     usage.session().set(answer.getAssignment().getSession());
-                    return target(answer.getAssignment());
+                    return target(
+                            answer.getAssignment(), failover, () -> assign(signIn, token, client, failover.next()));
                 });
     }
 
@@ -183,13 +191,18 @@ final class FileTokens implements TunnelAdmission {
         return "the .rdp file of user='" + user + "' " + problem;
     }
 
-    private static TunnelTarget target(Assignment assignment) {
+    private static TunnelTarget target(
+            Assignment assignment, HostFailover failover, Supplier<CompletionStage<TunnelTarget>> again) {
         return new TunnelTarget(
                 assignment.getSession(),
                 AssigningRouter.endpoints(assignment).stream()
                         .map(Address::parse)
                         .toList(),
-                assignment.getTicket());
+                assignment.getTicket(),
+                cause -> failover.failed(assignment, cause)
+                        .thenCompose(mayRetry -> mayRetry
+                                ? again.get().thenApply(Optional::of)
+                                : CompletableFuture.completedFuture(Optional.empty())));
     }
 
     private CompletionStage<SignIn> signIn(String hash) {

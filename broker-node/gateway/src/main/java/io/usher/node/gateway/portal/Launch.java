@@ -9,8 +9,10 @@ import java.util.List;
 /**
  * An assignment that the browser passes to the desktop's WebSocket. It is sealed, so any gateway can accept it, and the
  * browser cannot make a gateway connect anywhere else.
+ *
+ * @param isNew whether the assignment has created the session
  */
-record Launch(String session, String fence, String ticket, List<String> endpoints, LaunchTerms terms) {
+record Launch(String session, String fence, String ticket, List<String> endpoints, LaunchTerms terms, boolean isNew) {
 
     static Launch of(Assignment assignment, LaunchTerms terms) {
         return new Launch(
@@ -18,7 +20,9 @@ record Launch(String session, String fence, String ticket, List<String> endpoint
                 assignment.getFence(),
                 assignment.getTicket(),
                 AssigningRouter.endpoints(assignment),
-                assignment.getHostOpensResource() ? terms.withoutCommandLine() : terms);
+                assignment.getHostOpensResource() ? terms.withoutCommandLine() : terms,
+                assignment.getRule() == Assignment.Rule.RULE_PLACED
+                        || assignment.getRule() == Assignment.Rule.RULE_DEDICATED);
     }
 
     static Launch open(Visitor visitor, String sealed) {
@@ -28,15 +32,22 @@ record Launch(String session, String fence, String ticket, List<String> endpoint
                 json.getString("fence"),
                 json.getString("ticket"),
                 json.getJsonArray("endpoints").stream().map(String.class::cast).toList(),
-                LaunchTerms.read(json));
+                LaunchTerms.read(json),
+                json.getBoolean("isNew", false));
     }
 
     String sealedFor(Visitor visitor) {
         JsonObject json = JsonObject.of(
-                "session", session,
-                "fence", fence,
-                "ticket", ticket,
-                "endpoints", new JsonArray(endpoints));
+                "session",
+                session,
+                "fence",
+                fence,
+                "ticket",
+                ticket,
+                "isNew",
+                isNew,
+                "endpoints",
+                new JsonArray(endpoints));
         return visitor.seal().close(Seal.Purpose.LAUNCH, terms.addTo(json));
     }
 

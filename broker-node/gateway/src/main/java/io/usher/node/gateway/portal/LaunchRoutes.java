@@ -103,9 +103,12 @@ final class LaunchRoutes {
     }
 
     private static JsonObject launched(Visitor visitor, Assignment assignment, LaunchTerms terms) {
+        Launch launch = Launch.of(assignment, terms);
         return JsonObject.of(
                 "launch",
-                Launch.of(assignment, terms).sealedFor(visitor),
+                launch.sealedFor(visitor),
+                "isNew",
+                launch.isNew(),
                 "session",
                 assignment.getSession(),
                 "fence",
@@ -130,6 +133,9 @@ final class LaunchRoutes {
     private static String machine(QueueEntry entry) {
         if (!entry.getStartingHost().isEmpty()) {
             return "starting";
+        }
+        if (entry.getHostsUnhealthy()) {
+            return "unhealthy";
         }
         return entry.getFailedHost().isEmpty() ? "" : "failed";
     }

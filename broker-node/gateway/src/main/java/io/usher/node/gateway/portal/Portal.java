@@ -2,10 +2,12 @@ package io.usher.node.gateway.portal;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.http.BrowserRules;
+import io.usher.node.gateway.portal.http.HeartbeatRoute;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
@@ -82,6 +84,7 @@ public final class Portal implements AutoCloseable {
             String gateway,
             SiteClient brokers,
             SessionReachability reachability,
+            LogonReports reports,
             PrometheusRegistry registry)
             throws IOException {
         Optional<PortalTls> tls = config.tls().isPresent()
@@ -102,7 +105,8 @@ public final class Portal implements AutoCloseable {
         Portal portal = new Portal(vertx, socket, directory, tls, config);
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
-        Router router = portal.routes(new Assigner(brokers, gateway, reachability), passwords, provider, registry);
+        Router router =
+                portal.routes(new Assigner(brokers, gateway, reachability, reports), passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
                     () -> context -> Future.all(portal.listen(router, false), portal.listen(router, true)),
@@ -152,7 +156,8 @@ public final class Portal implements AutoCloseable {
         new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
-        addSockets(router, brokers, cookies, replies, metrics);
+        new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
+        addSockets(router, assigner, cookies, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         new HealthRoute(brokers).addTo(router, vertx);
         addPages(router);
@@ -162,11 +167,13 @@ public final class Portal implements AutoCloseable {
     }
 
     private void addSockets(
-            Router router, SiteClient brokers, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
+            Router router, Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
         HostConnector connector = new HostConnector(vertx, config.windows());
         ListenerProbes probes = new ListenerProbes(connector);
         router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
-        router.get("/api/desktop").handler(new DesktopRoute(brokers, cookies, connector, probes, replies, metrics));
+        router.get("/api/desktop")
+                .handler(new DesktopRoute(
+                        assigner.brokers(), assigner.reports(), cookies, connector, probes, replies, metrics));
         router.get("/api/heartbeat").handler(new HeartbeatRoute());
     }
 

@@ -29,6 +29,7 @@ final class Seal {
     enum Purpose {
         SECRETS,
         WINDOWS_PASSWORD,
+        HOST_PASSWORD,
         CREDENTIAL,
         LAUNCH,
         QUEUE_ENTRY,

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -205,8 +206,9 @@ final class SignInCookies {
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
                 .onSuccess(deleted -> {
                     exchange.removeCookie(NAME);
-                    exchange.cookie(WindowsPassword.COOKIE)
-                            .ifPresent(kept -> exchange.removeCookie(WindowsPassword.COOKIE));
+                    Stream.of(WindowsPassword.COOKIE, HostPassword.COOKIE)
+                            .filter(name -> exchange.cookie(name).isPresent())
+                            .forEach(exchange::removeCookie);
                 })
                 .mapEmpty();
     }

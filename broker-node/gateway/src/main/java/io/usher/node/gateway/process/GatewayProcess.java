@@ -6,6 +6,7 @@ import io.usher.node.config.Address;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.GatewayMetrics;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.SessionRequests;
 import io.usher.node.gateway.acme.AcmeRenewal;
@@ -69,6 +70,7 @@ public final class GatewayProcess implements AutoCloseable {
     private static final int FEWEST_WAITING = 8;
 
     private final SiteClient client;
+    private final LogonReports logons;
     private final List<RdpListener> listeners = new ArrayList<>();
     private final List<GatewayMetrics.Port> measured = new ArrayList<>();
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -81,6 +83,7 @@ public final class GatewayProcess implements AutoCloseable {
 
     private GatewayProcess(SiteClient client) {
         this.client = client;
+        this.logons = new LogonReports(client, registry);
     }
 
     /**
@@ -150,13 +153,13 @@ public final class GatewayProcess implements AutoCloseable {
                 config.name(),
                 config.users().keepDomain(),
                 config.users().perAddress());
-        return new AssigningRouter(settings, new SessionRequests(client));
+        return new AssigningRouter(settings, new SessionRequests(client), logons);
     }
 
     private void openPortal(PortalConfig settings, GatewayConfig config) throws IOException {
         SessionReachability reachability =
                 agentless.map(AgentlessHosts::reachability).orElse(SessionReachability.ALWAYS);
-        Portal opened = Portal.open(settings, config.name(), client, reachability, registry);
+        Portal opened = Portal.open(settings, config.name(), client, reachability, logons, registry);
         portal = Optional.of(opened);
         Router router = settings.resource()
                 .map(resource -> router(resource, config))

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.gateway.portal.rdp.BrowserBytes;
 import io.usher.node.nla.FakeNlaHost;
 import io.usher.node.nla.WindowsAccount;
+import io.usher.node.wire.FreePorts;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.LogonOutcome;
+import io.usher.proto.v1.ReportLogonRequest;
 import io.usher.proto.v1.Session;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -62,6 +67,8 @@ class DesktopSocketTest {
     void signIn() throws Exception {
         portal.site.certificate.set(portal.fingerprint);
         portal.site.oneTimePassword.set("");
+        portal.site.prepared.set(same -> same);
+        portal.site.assigned.set(same -> same);
         cookie = portal.cookieOf("alice");
     }
 
@@ -124,6 +131,55 @@ class DesktopSocketTest {
             stop();
             start(Files.createTempDirectory(folder, "next"));
         }
+    }
+
+    @Test
+    void thePortalAsksForAMissingPasswordAndGivesItOnlyToThatPool() throws Exception {
+        portal.site.prepared.set(logon -> logon.setPasswordRefused(true));
+        portal.site.session.set(Session.newBuilder().setPool("pools/lab").build());
+        JsonObject typed = JsonObject.of("password", "of the lab", "launch", portal.launch(cookie));
+        cookie += "; "
+                + PortalFixture.cookie(portal.send(portal.post("/api/host-password", cookie, typed)), "usher-host");
+        Tab tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+            assertThat(host.getInputStream().readNBytes(BrowserBytes.sequence().length()))
+                    .containsSequence("alice\0of the lab".getBytes(StandardCharsets.UTF_16LE));
+        }
+
+        portal.site.session.set(Session.newBuilder().setPool("pools/other").build());
+        Tab other = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            assertThat(other.reason).succeedsWithin(TIMEOUT).isEqualTo("host_password_needed");
+            assertThat(host.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aDeadRdpServerIsNotWaitedFor() throws Exception {
+        portal.site.logons.clear();
+        portal.site.prepared.set(logon -> {
+            throw Status.UNAVAILABLE
+                    .withDescription(LogonAnswers.NO_CERTIFICATE)
+                    .asRuntimeException();
+        });
+
+        assertThat(launch().reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
+        assertThat(portal.site.logons).hasSize(1);
+    }
+
+    @Test
+    void onlyAHostThatAcceptsNoConnectionIsReportedAsUnreachable() throws Exception {
+        Tab closed = launch();
+        portal.host.accept().close();
+        assertThat(closed.reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
+        assertThat(portal.site.reports).isEmpty();
+
+        portal.site.assigned.set(seat -> seat.setEndpoint("127.0.0.1:" + FreePorts.next(1)));
+        assertThat(launch().reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
+        assertThat(portal.site.reports)
+                .extracting(ReportLogonRequest::getOutcome)
+                .containsExactly(LogonOutcome.LOGON_OUTCOME_UNREACHABLE);
     }
 
     @Test

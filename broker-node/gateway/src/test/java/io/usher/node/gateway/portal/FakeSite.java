@@ -29,12 +29,16 @@ import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.ListSessionsResponse;
 import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.QueueEntry;
+import io.usher.proto.v1.ReportLogonRequest;
+import io.usher.proto.v1.ReportLogonResponse;
+import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.SaveBackupResponse;
 import io.usher.proto.v1.Session;
@@ -59,6 +63,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A broker with one desktop on one host, where everybody has the same password. */
@@ -108,6 +113,14 @@ final class FakeSite implements AutoCloseable {
     final AtomicReference<Consumer<ServerCallStreamObserver<SaveBackupResponse>>> backups =
             new AtomicReference<>(ServerCallStreamObserver::onCompleted);
 
+    final List<ReportLogonRequest> reports = new CopyOnWriteArrayList<>();
+    /** Answers each report of a logon; empty for brokers of earlier releases. */
+    final AtomicReference<Optional<ReportLogonResponse>> verdict = new AtomicReference<>(Optional.empty());
+
+    final AtomicReference<Resource.Kind> kind = new AtomicReference<>(Resource.Kind.KIND_DESKTOP);
+    final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
+    final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
+
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
     private final Server server;
 
@@ -122,6 +135,10 @@ final class FakeSite implements AutoCloseable {
                         .setBranding(Objects.requireNonNull(branding.get()).get())
                         .build());
         serveBackups();
+        serve(HostHealthServiceGrpc.getReportLogonMethod(), request -> {
+            reports.add(request);
+            return Objects.requireNonNull(verdict.get()).orElseThrow(Status.UNIMPLEMENTED::asRuntimeException);
+        });
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         services.values().forEach(service -> builder.addService(service.build()));
@@ -216,12 +233,15 @@ final class FakeSite implements AutoCloseable {
         serve(ResourceServiceGrpc.getListUserResourcesMethod(), request -> {
             listedResource.set(request.getResource());
             return ListUserResourcesResponse.newBuilder()
-                    .addResources(UserResource.newBuilder().setResource("resources/office"))
+                    .addResources(UserResource.newBuilder()
+                            .setResource("resources/office")
+                            .setKind(kind.get()))
                     .build();
         });
         serve(LogonServiceGrpc.getPrepareLogonMethod(), request -> {
             logons.add(request);
-            return PrepareLogonResponse.newBuilder()
+            return Objects.requireNonNull(prepared.get())
+                    .apply(PrepareLogonResponse.newBuilder())
                     .setAccount("alice")
                     .setHostName(hostName.get())
                     .setCertificateSha256(ByteString.copyFrom(certificate.get()))
@@ -240,17 +260,18 @@ final class FakeSite implements AutoCloseable {
                         .build();
             }
             return AssignSessionResponse.newBuilder()
-                    .setAssignment(Assignment.newBuilder()
-                            .setSession("sessions/s-1-0")
-                            .setFence("7")
-                            .setEndpoint(host)
-                            .setHost("hosts/h1")
-                            .setRdpFile(new RdpFile()
-                                    .set("full address", host)
-                                    .set("username", request.getUser())
-                                    .set("loadbalanceinfo", TICKET)
-                                    .text())
-                            .setTicket(TICKET))
+                    .setAssignment(Objects.requireNonNull(assigned.get())
+                            .apply(Assignment.newBuilder()
+                                    .setSession("sessions/s-1-0")
+                                    .setFence("7")
+                                    .setEndpoint(host)
+                                    .setHost("hosts/h1")
+                                    .setRdpFile(new RdpFile()
+                                            .set("full address", host)
+                                            .set("username", request.getUser())
+                                            .set("loadbalanceinfo", TICKET)
+                                            .text())
+                                    .setTicket(TICKET)))
                     .build();
         });
     }

@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Throwables;
 import com.google.common.net.InetAddresses;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.ReportLogonResponse;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +28,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +59,11 @@ class FileTokensTest {
 
     private FileTokens newGateway() {
         return new FileTokens(
-                new Assigner(brokers, "other", SessionReachability.ALWAYS),
+                new Assigner(
+                        brokers,
+                        "other",
+                        SessionReachability.ALWAYS,
+                        new LogonReports(brokers, new PrometheusRegistry())),
                 () -> Instant.now().plus(later));
     }
 
@@ -86,6 +95,26 @@ class FileTokensTest {
                         "gatewaycredentialssource:i:5",
                         TOKEN_LINE + tokenIn(file));
         assertThat(file).doesNotContain(signInToken().substring(SignInToken.PREFIX.length()));
+    }
+
+    @Test
+    void aTunnelTriesThreeHostsAtMostAndOnlyAfterItsSessionWasReleased() throws Exception {
+        TunnelTarget first = admit(token(), HERE);
+        assertThat(failOver(first)).isEmpty();
+
+        portal.site.verdict.set(
+                Optional.of(ReportLogonResponse.newBuilder().setReleased(true).build()));
+        TunnelTarget third = failOver(failOver(first).orElseThrow()).orElseThrow();
+
+        assertThat(failOver(third)).isEmpty();
+        assertThat(portal.site.reports).hasSize(4);
+    }
+
+    private static Optional<TunnelTarget> failOver(TunnelTarget target) {
+        return target.fallback()
+                .apply(new ConnectException("refused"))
+                .toCompletableFuture()
+                .join();
     }
 
     @Test

@@ -143,6 +143,9 @@ class LaunchRoutesTest {
     @CsvSource({
         "BOUND_HOST_UNAVAILABLE, found, OFF, machine_starting",
         "BOUND_HOST_UNAVAILABLE, found, DISABLED, bound_host_unavailable",
+        "BOUND_HOST_UNAVAILABLE, found, UNHEALTHY, bound_host_unhealthy",
+        "NO_SEAT, unhealthy, 2, hosts_unhealthy",
+        "NO_SEAT, full, 2, no_seat",
         "MACHINE_FAILED, reason, the host did not register within 300 s, machine_timed_out",
         "MACHINE_FAILED, reason, driver kvm failed, machine_failed"
     })

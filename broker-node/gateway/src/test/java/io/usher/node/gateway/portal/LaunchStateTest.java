@@ -23,7 +23,8 @@ class LaunchStateTest {
             HOST_LOST    | state: STATE_LOST fence: '7'
             """)
     void followsFromTheSession(LaunchState expected, String session) throws TextFormat.ParseException {
-        Launch launch = new Launch("sessions/s-7-0", "7", "ticket", List.of("h1:3389"), new LaunchTerms("", Set.of()));
+        Launch launch =
+                new Launch("sessions/s-7-0", "7", "ticket", List.of("h1:3389"), new LaunchTerms("", Set.of()), true);
 
         assertThat(LaunchState.of(launch, TextFormat.parse(session, Session.class)))
                 .isEqualTo(expected);

@@ -11,7 +11,7 @@ class PageScriptsTest {
     private static final Path PAGES = Path.of("src/main/resources/io/usher/node/gateway/portal/pages");
 
     @ParameterizedTest
-    @ValueSource(strings = {"host-stream.test.js", "crash.test.js", "liveness.test.js"})
+    @ValueSource(strings = {"host-stream.test.js", "crash.test.js", "liveness.test.js", "logon.test.js"})
     void passes(String test, @TempDir Path folder) throws Exception {
         NodeScript.runBeside(PAGES, Path.of("src/test/pages", test), folder);
     }

@@ -90,6 +90,13 @@ public final class Replies {
         if (reason.equals("bound_host_unavailable") && WAKING.contains(CallFailures.detail(cause, "found"))) {
             return "machine_starting";
         }
+        if (reason.equals("bound_host_unavailable")
+                && CallFailures.detail(cause, "found").equals("UNHEALTHY")) {
+            return "bound_host_unhealthy";
+        }
+        if (reason.equals("no_seat") && !CallFailures.detail(cause, "unhealthy").isEmpty()) {
+            return "hosts_unhealthy";
+        }
         boolean wasSilent = reason.equals("machine_failed")
                 && CallFailures.detail(cause, "reason").startsWith(PowerFailure.NOT_REGISTERED);
         return wasSilent ? "machine_timed_out" : reason;

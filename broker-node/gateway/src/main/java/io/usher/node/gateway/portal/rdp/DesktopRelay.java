@@ -37,6 +37,9 @@ public final class DesktopRelay {
         /** Returns where the token of the browser's first message leads, or fails with a {@link RelayException}. */
         Future<Destination> open(String token);
 
+        /** Hears why no connection to the host was established, before the page does. */
+        Future<?> connectFailed(Throwable cause);
+
         /** Fails with a {@link RelayException} if a connection that was opened has to end. */
         Future<Void> check();
 
@@ -96,7 +99,10 @@ public final class DesktopRelay {
                     .open(CleanPath.token(message.getBytes()))
                     .compose(destination -> {
                         filter = Optional.of(new TransferFilter(destination.blocked()));
-                        return connector.connect(destination);
+                        return connector
+                                .connect(destination)
+                                .recover(cause ->
+                                        admission.connectFailed(cause).transform(heard -> Future.failedFuture(cause)));
                     })
                     .onSuccess(this::connected)
                     .onFailure(this::fail);

@@ -3,6 +3,7 @@ package io.usher.node.gateway.portal.rdp;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.HostFailover;
 import io.usher.node.nla.HostHandshake;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.rdp.FirstPacket;
@@ -19,6 +20,7 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
@@ -32,7 +34,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * NLA if the host chooses it.
  */
 public final class HostConnector {
-    private static final int CONNECT_MILLIS = 5_000;
+
     /** A host that has not acknowledged data for this long is gone; the kernel alone would try for 15 minutes. */
     private static final int UNACKNOWLEDGED_MILLIS = 60_000;
     /** The agent's RDP listener waits for its own decision and for xrdp, and admits clients in turn. */
@@ -67,7 +69,7 @@ public final class HostConnector {
         // Session hosts use self-signed certificates, so CA and host name checks are useless. The certificate is
         // compared with the fingerprint from the agent after the handshake, before any data is sent.
         this.client = vertx.createNetClient(new NetClientOptions()
-                .setConnectTimeout(CONNECT_MILLIS)
+                .setConnectTimeout(HostFailover.CONNECT_MILLIS)
                 .setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
                 .setTrustAll(true)
                 .setHostnameVerificationAlgorithm(""));
@@ -85,7 +87,8 @@ public final class HostConnector {
                                 ? cause
                                 : new RelayException(
                                         "host_unreachable",
-                                        destination.addresses() + ": " + Sockets.errorMessage(cause))));
+                                        destination.addresses() + ": " + Sockets.errorMessage(cause),
+                                        cause)));
     }
 
     /** Returns whether a connection to one of the addresses opens and stays open. Sends nothing. */
@@ -110,7 +113,7 @@ public final class HostConnector {
                         HostNames.resolveLater(InetSocketAddress.createUnresolved(address.host(), address.port())),
                         vertx.getOrCreateContext())
                 .compose(found -> found.isEmpty()
-                        ? Future.failedFuture("cannot resolve " + address.host())
+                        ? Future.failedFuture(new UnknownHostException("cannot resolve " + address.host()))
                         : first(found, one -> client.connect(SocketAddress.inetSocketAddress(one))));
     }
 
@@ -171,6 +174,10 @@ public final class HostConnector {
                 CleanPath.connected(forBrowser, certificate.encoded().getBytes()));
         LogonData logon = destination.logon();
         if (!isNla(confirm)) {
+            // xrdp would show its logon window. A shared screen has no account.
+            if (logon.password().isEmpty() && !logon.account().isEmpty()) {
+                throw new RelayException("host_password_needed", "the sign-in has no password for this host");
+            }
             return Future.succeededFuture(new Connected(socket, answer, new ConnectionSequence(logon, TLS)));
         }
         NlaLogon nla = destination.nla().orElseThrow();

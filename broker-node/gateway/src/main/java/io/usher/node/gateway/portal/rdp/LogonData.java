@@ -7,7 +7,7 @@ import io.usher.node.nla.WindowsAccount;
  *
  * @param domain the Windows domain of the account; empty for none
  * @param account the user's name on the host
- * @param password the user's own or a one-time password; empty to have the host ask for it
+ * @param password the user's own or a one-time password; empty if none is known
  * @param commandLine of an application; empty for a desktop
  * @param keyboardLayout identifier of the layout as in Windows, such as 0x407 for German
  */

@@ -17,6 +17,11 @@ public final class RelayException extends RuntimeException {
         this.reason = reason;
     }
 
+    RelayException(String reason, String message, Throwable cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
     /** The browser has sent something that its RDP client never sends. */
     static RelayException malformed(String expected) {
         return new RelayException("protocol", "expected " + expected + " from the browser, found other bytes");

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.usher.node.config.Address;
+import io.usher.node.gateway.HostFailover;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.Sockets;
 import java.net.InetSocketAddress;
@@ -25,8 +26,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class HostLink extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HostLink.class);
-
-    private static final int CONNECT_MILLIS = 5_000;
 
     private final Tunnel tunnel;
     private @Nullable ChannelHandlerContext context;
@@ -61,7 +60,7 @@ final class HostLink extends ChannelInboundHandlerAdapter {
                 .channel(Sockets.connecting())
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, HostFailover.CONNECT_MILLIS)
                 .handler(link);
         Sockets.endWhenSilent(bootstrap::option);
         CompletableFuture<HostLink> connected = new CompletableFuture<>();
@@ -126,7 +125,7 @@ final class HostLink extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext same) {
-        tunnel.close();
+        tunnel.hostClosed();
     }
 
     @Override

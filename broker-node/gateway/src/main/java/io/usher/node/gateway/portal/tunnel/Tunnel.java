@@ -8,14 +8,15 @@ import io.usher.node.rdp.TicketInsertion;
 import io.usher.node.wire.Sockets;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,7 @@ final class Tunnel {
     private State state = State.HANDSHAKE;
     private Optional<TunnelTarget> target = Optional.empty();
     private Optional<HostLink> host = Optional.empty();
+    private boolean hasHostAnswered;
 
     /** Creates a tunnel that the registry counts as pending. */
     Tunnel(ClientLink client, TunnelAdmission admission, TunnelRegistry registry) {
@@ -129,9 +131,7 @@ final class Tunnel {
             client.send(GatewayPackets.authorizeResponse());
         } else if (packet instanceof ClientPacket.CreateChannel && state == State.CHANNEL) {
             state = State.HOST;
-            var unused = HostLink.open(
-                            this, client.eventLoop(), target.orElseThrow().addresses())
-                    .whenComplete((link, failure) -> execute(() -> connected(link, failure)));
+            connect();
         } else if (packet instanceof ClientPacket.CloseChannel) {
             client.send(GatewayPackets.closeResponse());
             close();
@@ -178,26 +178,70 @@ final class Tunnel {
         }
     }
 
-    private void connected(@Nullable HostLink link, @Nullable Throwable failure) {
-        if (link != null && state == State.CLOSED) {
+    private void connect() {
+        var unused = HostLink.open(
+                        this, client.eventLoop(), target.orElseThrow().addresses())
+                .whenComplete(
+                        (link, failure) -> execute(failure == null ? () -> connected(link) : () -> failOver(failure)));
+    }
+
+    private void connected(HostLink link) {
+        if (state == State.CLOSED) {
             link.close();
-        } else if (link != null) {
-            state = State.FIRST_RDP_PACKET;
-            host = Optional.of(link);
-            client.send(GatewayPackets.channelResponse(GatewayPackets.SUCCESS));
-            clientWritabilityChanged();
-        } else if (failure != null && state != State.CLOSED) {
-            client.send(GatewayPackets.channelResponse(GatewayPackets.HOST_UNREACHABLE));
-            fail(
-                    TunnelFailure.HOST_UNREACHABLE,
-                    target.orElseThrow().addresses() + ": " + Sockets.errorMessage(Throwables.getRootCause(failure)));
+            return;
         }
+        host = Optional.of(link);
+        if (state == State.HOST) {
+            state = State.FIRST_RDP_PACKET;
+            client.send(GatewayPackets.channelResponse(GatewayPackets.SUCCESS));
+        } else {
+            link.write(firstPacket.repeat(target.orElseThrow().ticket()));
+            link.flush();
+        }
+        clientWritabilityChanged();
+    }
+
+    /** Before its first RDP packet it is the client that is late, and the host is right to close. */
+    void hostClosed() {
+        if (state == State.DATA && !hasHostAnswered) {
+            host = Optional.empty();
+            failOver(new IOException("closed without a response"));
+        } else {
+            close();
+        }
+    }
+
+    private void failOver(Throwable cause) {
+        if (state == State.CLOSED) {
+            return;
+        }
+        var unused = target.orElseThrow()
+                .fallback()
+                .apply(cause)
+                .whenComplete((next, refusal) -> execute(() -> {
+                    if (refusal != null || next.isEmpty()) {
+                        giveUp(Objects.requireNonNullElse(refusal, cause));
+                    } else if (state != State.CLOSED) {
+                        target = next;
+                        connect();
+                    }
+                }));
+    }
+
+    private void giveUp(Throwable cause) {
+        if (state == State.HOST) {
+            client.send(GatewayPackets.channelResponse(GatewayPackets.HOST_UNREACHABLE));
+        }
+        fail(
+                TunnelFailure.HOST_UNREACHABLE,
+                target.orElseThrow().addresses() + ": " + Sockets.errorMessage(Throwables.getRootCause(cause)));
     }
 
     private void relay(ByteBuf bytes) throws ProtocolException {
         registry.metrics().toHost().inc(bytes.readableBytes());
         if (state == State.DATA) {
-            host.orElseThrow().write(bytes);
+            host.orElseThrow(() -> new ProtocolException("expected no data before the host's response"))
+                    .write(bytes);
             return;
         }
         firstPacket.add(bytes, target.orElseThrow().ticket()).ifPresent(withTicket -> {
@@ -219,6 +263,7 @@ final class Tunnel {
     }
 
     void fromHost(ByteBuf bytes) {
+        hasHostAnswered = true;
         registry.metrics().toClient().inc(bytes.readableBytes());
         while (bytes.isReadable() && state != State.CLOSED) {
             client.write(GatewayPackets.data(client.outbound().alloc(), bytes));

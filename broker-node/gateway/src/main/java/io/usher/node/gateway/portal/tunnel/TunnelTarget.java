@@ -2,6 +2,9 @@ package io.usher.node.gateway.portal.tunnel;
 
 import io.usher.node.config.Address;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The host that a tunnel leads to.
@@ -9,8 +12,13 @@ import java.util.List;
  * @param session for the log
  * @param addresses of the agent's RDP listener, in order of preference; at least one
  * @param ticket replaces the routing token in the client's first RDP packet
+ * @param fallback reports that the host has failed before its first response, and returns the next target, if any
  */
-public record TunnelTarget(String session, List<Address> addresses, String ticket) {
+public record TunnelTarget(
+        String session,
+        List<Address> addresses,
+        String ticket,
+        Function<Throwable, CompletionStage<Optional<TunnelTarget>>> fallback) {
     public TunnelTarget {
         addresses = List.copyOf(addresses);
     }

@@ -29,9 +29,14 @@ export function offer(headline, detail, action) {
   });
 }
 
+// Hides the screen, on which xrdp may paint its own windows.
+export function makeOpaque() {
+  byId("curtain").className = "";
+}
+
 export function lift() {
   byId("curtain").hidden = true;
-  // From now on there is a picture behind it.
+  // Until the next connection there is a picture behind it.
   byId("curtain").className = "sheer";
   byId("screen").inert = false;
   byId("headline").textContent = byId("detail").textContent = "";

@@ -2,15 +2,17 @@
 import { Refusal } from "./api.js";
 import { keepDesktopClipboard } from "./clipboard.js";
 import { CRASHED, untilCrash } from "./crash.js";
-import { lift, offer, showProgress } from "./curtain.js";
+import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { isTransferring, transferFiles } from "./files.js";
-import { explainBlackPicture } from "./first-picture.js";
+import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
+import { Logon, OTHER_HOST } from "./logon.js";
+import { LAUNCH_FAILED } from "./logon-watch.js";
 import { Opening } from "./opening.js";
 import { AGENT_STOPPED, FINAL, mayBeUpgrading, stateAfterAgentStop, whyTheHostClosed } from "./reconnect.js";
 import { backOff } from "./retry.js";
@@ -27,12 +29,17 @@ const PASSING = [
 const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed"];
 
 // Reasons for which the user has to type a password, on another page.
-const FOR_A_PASSWORD = ["windows_password_needed", "windows_password_refused", "windows_password_expired"];
+const FOR_A_PASSWORD = [
+  "windows_password_needed", "windows_password_refused", "windows_password_expired", "host_password_needed",
+  "host_password_refused"
+];
 
 // So long a logon is left alone before the desktop takes a size that the window got meanwhile.
 const LOGON = 4_000;
 // Hosts that fail so often in a row are not tried again without the user.
 const HOST_ATTEMPTS = 14;
+// The same for a gateway that answers calls, but whose WebSocket fails.
+const MAX_ATTEMPTS = 40;
 
 let opening = Opening.ofThisPage();
 let onChange = () => {};
@@ -48,8 +55,9 @@ keyboardLayout().then((tag) => openAhead(LAYOUTS[tag]));
 const screen = await import("./screen.js").catch(offerReload);
 await setUpToolbar(screen, () => onChange());
 setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
-for (;;) {
-  const reason = await work().catch(reasonOf);
+// The first click is the one that has loaded this page.
+for (let clicked = 0; ; clicked = performance.now()) {
+  const reason = await work(new Logon(clicked)).catch(reasonOf);
   dropPicture();
   const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
   if (!goesOn) {
@@ -74,33 +82,32 @@ function reasonOf(error) {
 }
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
-async function work() {
+async function work(logon) {
   let seat = await obtainSeat(opening);
   for (let failures = 0, hostFailures = 0, hasAgentStopped = false; ;) {
-    const { reason, wasShown } = await connectAndExplain(seat);
+    const { reason, wasShown, isFinal } = await logOn(seat, logon);
+    if (reason === OTHER_HOST) {
+      seat = await obtainSeat(opening);
+      continue;
+    }
     if (reason === CRASHED) {
       return opening.recoverFromCrash(seat);
     }
     failures = wasShown ? 0 : failures + 1;
     hostFailures = wasShown ? 0 : hostFailures + Number(reason !== "unreachable");
     hasAgentStopped = wasShown ? reason === AGENT_STOPPED : hasAgentStopped;
-    if (!(PASSING.includes(reason) || mayBeUpgrading(reason, hasAgentStopped)) || hostFailures === HOST_ATTEMPTS) {
-      return reason;
+    const isPassing = PASSING.includes(reason) || mayBeUpgrading(reason, hasAgentStopped);
+    if (isFinal || !isPassing || hostFailures === HOST_ATTEMPTS || failures === MAX_ATTEMPTS) {
+      return logon.explanation ?? reason;
     }
-    if (reason === "changed") {
-      showProgress(text("adjusting"));
-    } else {
-      showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
-    }
-    if (failures > 0) {
-      await backOff(failures);
-    }
+    await announceRetry(reason, failures);
     const state = await (hasAgentStopped ? stateAfterAgentStop(seat) : settledState(seat));
     // Only now is a gateway known to answer at the address.
     openAhead(LAYOUTS[byId("keyboard").value]);
     await opening.refresh(seat);
     if (!state || FINAL.includes(state)) {
-      return state ?? "disconnected";
+      // A session without a desktop is ending because its failure was reported.
+      return state === "ending" && !wasShown && !opening.session ? reason : state ?? "disconnected";
     }
     if (state === "host_lost" || state === "not_started") {
       opening.sessionLost();
@@ -111,8 +118,41 @@ async function work() {
   }
 }
 
-async function connectAndExplain(seat) {
-  const end = await connect(seat);
+async function announceRetry(reason, failures) {
+  if (reason === "changed") {
+    showProgress(text("adjusting"));
+  } else {
+    showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
+  }
+  if (failures > 0) {
+    await backOff(failures);
+  }
+}
+
+async function logOn(seat, logon) {
+  const isReturn = Boolean(opening.session);
+  const end = await connect(seat, logon);
+  if (end.reason === LAUNCH_FAILED) {
+    leaveSession();
+  }
+  const decided = await logon.ended(seat, end);
+  if (decided && !isReturn) {
+    leaveSession();
+  }
+  if (FOR_A_PASSWORD.includes(decided ?? end.reason)) {
+    sessionStorage.setItem("password-launch", seat.launch);
+  }
+  return decided ? { reason: decided, isFinal: true } : explain(seat, end);
+}
+
+function leaveSession() {
+  opening.startOver();
+  dropPicture();
+  makeOpaque();
+  showProgress(text("connecting"));
+}
+
+async function explain(seat, end) {
   if (end.reason === "host_closed" && end.wasShown) {
     end.reason = await whyTheHostClosed(seat);
     await opening.refresh(seat);
@@ -152,21 +192,22 @@ function settingsChanged(used, seat, isShown) {
   });
 }
 
-async function connect({ launch, blocked = [] }) {
+async function connect(seat, logon) {
+  const { launch, blocked = [] } = seat;
+  const isReturn = Boolean(opening.session);
+  const watch = logon.attempt(seat, isReturn);
   const used = settings();
   let picture;
   const connection = new AbortController();
   const isShown = () => picture !== undefined && !connection.signal.aborted;
   const changed = settingsChanged(used, { launch }, isShown);
   const switched = new Promise((resolve) => connection.signal.addEventListener("abort", () => resolve("switched")));
-  const onConnected = ({ files, canvas, painted, ended, lacksFuse, lacksSound }) => {
+  const onDesktop = ({ canvas, painted }) => {
     picture = canvas;
-    transferFiles(files, { blocked, hasFuse: !lacksFuse, onClipboard: keepDesktopClipboard }, ended);
-    showMissingSound(lacksSound);
-    if (!opening.session) {
+    if (!isReturn) {
       explainBlackPicture(canvas, connection.signal);
+      awaitPicture(canvas, connection.signal).then(() => logon.painted(seat, connection.signal));
     }
-    opening.watch({ launch }, connection.signal);
     onSwitch = (link) => {
       connection.abort();
       opening = Opening.ofLink(link);
@@ -174,9 +215,16 @@ async function connect({ launch, blocked = [] }) {
     awaitReplacement(painted).then(() => isShown() && reveal());
     setTimeout(onChange, LOGON);
   };
+  const onConnected = (host) => {
+    makeOpaque();
+    transferFiles(host.files, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
+    showMissingSound(host.lacksSound);
+    watch.start(host, () => onDesktop(host));
+    opening.watch({ launch }, connection.signal, watch);
+  };
   const isReplaceable = () => isShown() && !isTransferring();
   const reason = await untilCrash(() => screen.showDesktop(
-    { ...used, launch, onConnected, isReplaceable, interruption: Promise.race([changed, switched]) }));
+    { ...used, launch, onConnected, isReplaceable, interruption: Promise.race([changed, switched, watch.failure]) }));
   onSwitch = undefined;
   connection.abort();
   if (picture && reason !== "changed") {

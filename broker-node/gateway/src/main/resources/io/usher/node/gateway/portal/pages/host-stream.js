@@ -1,19 +1,27 @@
 // Splits the host's stream into packets, for the workarounds that have to see them before the RDP client does.
 import { TPKT, bigEndian, join } from "./bytes.js";
 import { ignoreEmptyRegions } from "./empty-regions.js";
+import { channelChunk } from "./sound-channel.js";
 
 /** Both kinds of packet have their length within these bytes, and no valid one is shorter. */
 const HEADER = 4;
+/** The clipboard's Monitor Ready PDU (MS-RDPECLIP 2.2.2.2). */
+const MONITOR_READY = [1, 0, 0, 0, 0, 0, 0, 0];
 
 /** The stream of one connection. */
 export class HostStream {
   #sound;
+  #onClipboardReady;
   /** The start of the next packet, which is less than 64 KiB. */
   #held = new Uint8Array();
 
-  /** @param {import("./sound-channel.js").SoundChannel} sound */
-  constructor(sound) {
+  /**
+   * @param {import("./sound-channel.js").SoundChannel} sound
+   * @param {() => void} onClipboardReady
+   */
+  constructor(sound, onClipboardReady = () => {}) {
     this.#sound = sound;
+    this.#onClipboardReady = onClipboardReady;
   }
 
   /**
@@ -32,12 +40,20 @@ export class HostStream {
       } else if (this.#sound.take(packet)) {
         passesAll = false;
         continue;
+      } else if (isMonitorReady(packet)) {
+        this.#onClipboardReady();
       }
       passed.push(packet);
     }
     this.#held = rest.slice();
     return passesAll && rest.length === 0 ? bytes : join(passed);
   }
+}
+
+/** @param {Uint8Array} packet */
+function isMonitorReady(packet) {
+  const data = channelChunk(packet)?.data;
+  return MONITOR_READY.every((byte, at) => data?.[at] === byte);
 }
 
 /**

@@ -11,13 +11,14 @@ const PATIENCE = 25_000;
 const FIRST_READ_TIMEOUT = 3_000;
 // Longer than a gateway takes to restart, or an address to move.
 const LONG_AWAY = 30_000;
+const MAX_AWAY = 3_600_000;
 const UNKNOWN_POSITION = -1;
 
 function insist(attempt) {
   return retry(attempt, ({ code }, elapsed) => {
     const isGone = code === "unreachable" && elapsed > LONG_AWAY;
     showProgress(text("interrupted"), text(isGone ? "stillTrying" : "comingBack"));
-    return true;
+    return elapsed < MAX_AWAY;
   });
 }
 
@@ -25,7 +26,8 @@ function showWait({ position, machine }, kind) {
   if (machine === "starting") {
     showProgress(text(kind === "application" ? "startingComputer" : "startingDesktop"), text("startingAdvice"));
   } else {
-    showProgress(text("position", { position }), text(machine === "failed" ? "startFailed" : "waiting"));
+    const advice = { failed: "startFailed", unhealthy: "waitingForRepair" }[machine] ?? "waiting";
+    showProgress(text("position", { position }), text(advice));
   }
 }
 
@@ -34,6 +36,7 @@ export async function obtainSeat(opening) {
   let answer = await insist(() => call("launch", opening.request(), PATIENCE));
   opening.describe(answer);
   const { kind } = answer;
+  const answered = performance.now();
   const leave = () => answer.place && fetch("api/leave-queue", {
     method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(answer), keepalive: true
   });
@@ -49,7 +52,7 @@ export async function obtainSeat(opening) {
         watchedCall("wait", attempts++ ? { ...answer, position: UNKNOWN_POSITION } : answer, PATIENCE));
     }
     opening.assigned(answer);
-    return answer;
+    return { ...answer, kind, queued: performance.now() - answered };
   } finally {
     removeEventListener("pagehide", leave);
   }

@@ -4,6 +4,8 @@ import { setTitle, showMessage } from "./branding.js";
 import { CRASHED, restartClient } from "./crash.js";
 import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
+import { KEPT } from "./logon.js";
+import { LAUNCH_FAILED } from "./logon-watch.js";
 import { problem, text } from "./texts.js";
 
 /** @typedef {{ name: string, kind: string }} Description */
@@ -12,6 +14,7 @@ import { problem, text } from "./texts.js";
 /** @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string }} Report */
 
 // Intervals between reports on the session. They are short until the resource runs, which takes a minute at most.
+const LOGON_INTERVAL = 500;
 const STARTING_INTERVAL = 1_000;
 const RUNNING_INTERVAL = 5_000;
 const MAX_STARTING_REPORTS = 60;
@@ -43,6 +46,8 @@ export class Opening {
   #hasFailed = false;
   /** @type {Seat | undefined} */
   #seat;
+  /** @type {import("./logon-watch.js").LogonWatch | undefined} */
+  #logon;
 
   /** @param {Target} target */
   constructor(target) {
@@ -97,7 +102,7 @@ export class Opening {
     if (!this.#target.reconnect) {
       return false;
     }
-    this.#startOver();
+    this.startOver();
     return true;
   }
 
@@ -105,16 +110,19 @@ export class Opening {
    * Follows the session while it is shown.
    * @param {Seat} seat
    * @param {AbortSignal} signal
+   * @param {import("./logon-watch.js").LogonWatch} logon gets the reports
    */
-  async watch(seat, signal) {
+  async watch(seat, signal, logon) {
+    this.#logon = logon;
     this.#seat = seat;
     for (let reports = 0; !signal.aborted; reports++) {
       const isStarting = !this.#hasFailed && !this.#running.includes(this.resource) && reports < MAX_STARTING_REPORTS;
       // A hidden tab needs no news once it knows its session.
-      if (!document.hidden || isStarting) {
+      if (!document.hidden || isStarting || logon.isUrgent) {
         await this.refresh(seat, signal);
       }
-      await pause(isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL);
+      const interval = isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL;
+      await pause(logon.isUrgent ? LOGON_INTERVAL : interval);
     }
   }
 
@@ -132,6 +140,7 @@ export class Opening {
       await learnDescriptions(report.running ?? []);
       if (!signal?.aborted) {
         this.#update(report);
+        this.#logon?.update(report);
         return report.state;
       }
     } catch (error) {
@@ -182,7 +191,7 @@ export class Opening {
   end(reason) {
     const words = this.#explain(reason);
     if (GONE.includes(reason) || NO_RETURN.includes(reason)) {
-      this.#startOver();
+      this.startOver();
     }
     required("failure").hidden = true;
     required("name").textContent = descriptions.get(this.resource)?.name ?? "";
@@ -192,11 +201,14 @@ export class Opening {
 
   /** @param {string} reason */
   #explain(reason) {
+    if (reason.startsWith(KEPT)) {
+      return [text("sessionKept"), problem(reason.slice(KEPT.length)), text("tryAgain")];
+    }
     if (NO_RETURN.includes(reason)) {
       return [text(reason === "host_is_lost" ? "notConnected" : "notRunning"), problem(reason), text("startAgain")];
     }
     // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
-    if (GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
+    if (reason === LAUNCH_FAILED || GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
       return [this.#failure(), text("launchFailedAdvice"), text("tryAgain")];
     }
     if (reason === "ended") {
@@ -241,7 +253,10 @@ export class Opening {
     setTitle(names);
   }
 
-  #startOver() {
+  /** Forgets the session, so that the next request opens the resource again. */
+  startOver() {
+    required("failure").hidden = true;
+    this.#logon = undefined;
     this.#target = { resource: this.resource };
     this.#running = [];
     this.#hasFailed = false;

@@ -127,7 +127,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     const painted = awaitPicture(connection.canvas, ended.signal);
     // xrdp discards input until it has reached the desktop.
     painted.then(() => ended.signal.aborted || heldInput.takeReleases().forEach(socket.send));
-    onConnected({ ...connection, painted, ended: ended.signal });
+    onConnected({ ...connection, painted, ended: ended.signal, clipboardReady: socket.clipboardReady });
   }));
   const reason = await Promise.race([socket.ended, running, interruption]);
   // Before the shutdown, which would make an interrupted transfer look like a failed one.

@@ -41,21 +41,21 @@ export function nextSocket(keyboard, onHost, isReplaceable) {
   const opened = new Promise((resolve) =>
     socket.readyState === NativeWebSocket.OPEN ? resolve() : socket.addEventListener("open", resolve));
   const ended = new Promise((resolve) => watch(socket, resolve, onHost, isReplaceable));
-  takeSoundOut(socket);
+  const clipboardReady = new Promise((resolve) => takeSoundOut(socket, resolve));
   globalThis.WebSocket = class extends NativeWebSocket {
     constructor() {
       return socket;
     }
   };
-  return { url: socket.url, opened, ended, send: (packet) => socket.send(packet) };
+  return { url: socket.url, opened, ended, clipboardReady, send: (packet) => socket.send(packet) };
 }
 
-function takeSoundOut(socket) {
+function takeSoundOut(socket, onClipboardReady) {
   let channel;
   socket.addEventListener("message", (event) => {
     if (!channel) {
       // The first message is the gateway's answer, and no RDP.
-      channel = new HostStream(new SoundChannel((packet) => socket.send(packet), play));
+      channel = new HostStream(new SoundChannel((packet) => socket.send(packet), play), onClipboardReady);
     } else if (event.isTrusted) {
       const { buffer } = channel.filter(new Uint8Array(event.data));
       if (buffer !== event.data) {

@@ -30,6 +30,19 @@ const PCM = 1;
 /** The last version in which every block of samples follows a Wave Info. */
 const VERSION = 5;
 
+/**
+ * Returns the chunk of a virtual channel that a TPKT packet of the host carries, if any.
+ * @param {Uint8Array} packet
+ */
+export function channelChunk(packet) {
+  const channel = bigEndian(packet, MCS + 3);
+  if (packet[MCS] !== SEND_DATA_INDICATION || channel === IO_CHANNEL) {
+    return undefined;
+  }
+  const chunk = packet.subarray(packet[MCS + 6] & 0x80 ? MCS + 8 : MCS + 7);
+  return { channel, flags: chunk[4], data: chunk.subarray(CHUNK_HEADER) };
+}
+
 /** The channel of one connection. */
 export class SoundChannel {
   #send;
@@ -59,12 +72,11 @@ export class SoundChannel {
     if (packet[MCS] === ATTACH_USER_CONFIRM) {
       this.#user = [...packet.subarray(MCS + 2, MCS + 4)];
     }
-    const channel = bigEndian(packet, MCS + 3);
-    if (packet[MCS] !== SEND_DATA_INDICATION || channel === IO_CHANNEL) {
+    const chunk = channelChunk(packet);
+    if (!chunk) {
       return false;
     }
-    const chunk = packet.subarray(packet[MCS + 6] & 0x80 ? MCS + 8 : MCS + 7);
-    const [flags, data] = [chunk[4], chunk.subarray(CHUNK_HEADER)];
+    const { channel, flags, data } = chunk;
     // The host begins with its formats. The clipboard has a message of the same type, but with 0 for that length.
     if (!this.#channel && flags & FIRST_CHUNK && data[0] === FORMATS && littleEndian(data, 2) === data.length - 4) {
       this.#channel = channel;

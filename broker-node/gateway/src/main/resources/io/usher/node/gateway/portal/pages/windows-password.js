@@ -1,24 +1,30 @@
-// Asks for the password of a host that requires NLA. A page of its own keeps it away from the RDP client.
+// Asks for the password of a host, with or without NLA. A page of its own keeps it away from the RDP client.
 import { Refusal, call } from "./api.js";
 import { setTitle, showMessage } from "./branding.js";
 import { required } from "./elements.js";
 import { problem, text, translatePage } from "./texts.js";
 
-const REFUSALS = ["windows_password_refused", "windows_password_expired"];
+const REFUSALS = ["windows_password_refused", "windows_password_expired", "host_password_refused"];
 
 // The query is that of the desktop's page, and the fragment is the gateway's reason.
 const reason = location.hash.slice(1);
+const isWindows = !reason.startsWith("host_");
+const title = text(isWindows ? "windowsTitle" : "hostTitle");
+const needed = isWindows ? "windows_password_needed" : "host_password_needed";
 const form = required("windows-form");
 const password = /** @type {HTMLInputElement} */ (required("password"));
 
 translatePage();
-setTitle(text("windowsTitle"));
-showMessage(required("advice"), problem(REFUSALS.includes(reason) ? reason : "windows_password_needed"));
+setTitle(title);
+required("title").textContent = title;
+required("password-label").textContent = text(isWindows ? "windowsPassword" : "password");
+showMessage(required("advice"), problem(REFUSALS.includes(reason) ? reason : needed));
 required("advice").classList.toggle("refusal", REFUSALS.includes(reason));
 
 form.addEventListener("submit", (event) => {
   event.preventDefault();
-  call("windows-password", { password: password.value })
+  const launch = sessionStorage.getItem("password-launch");
+  call(isWindows ? "windows-password" : "host-password", { password: password.value, launch })
     .then(() => location.replace(`desktop.html${location.search}`), showProblem);
 });
 

@@ -35,6 +35,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -81,7 +83,11 @@ final class TunnelFixture implements Closeable {
     private Future<TunnelTarget> admit(String token) {
         return switch (token) {
             case "good" -> Future.succeededFuture(target());
-            case "down" -> Future.succeededFuture(new TunnelTarget("s", List.of(closedPort), TICKET));
+            case "down" -> Future.succeededFuture(target(List.of(closedPort), TICKET, Optional.empty()));
+            case "third" -> {
+                TunnelTarget second = target(target().addresses(), "another-ticket", Optional.of(target()));
+                yield Future.succeededFuture(target(List.of(closedPort), "unused", Optional.of(second)));
+            }
             case "slow" -> slowVerdict.future();
             case "bug" -> throw new IllegalStateException("a bug");
             default -> Future.failedFuture(new RelayException("bad_token", "unknown token"));
@@ -90,7 +96,11 @@ final class TunnelFixture implements Closeable {
 
     /** The host is at the second address. */
     TunnelTarget target() {
-        return new TunnelTarget("s", List.of(closedPort, Address.parse("127.0.0.1:" + host.getLocalPort())), TICKET);
+        return target(List.of(closedPort, Address.parse("127.0.0.1:" + host.getLocalPort())), TICKET, Optional.empty());
+    }
+
+    private static TunnelTarget target(List<Address> addresses, String ticket, Optional<TunnelTarget> next) {
+        return new TunnelTarget("s", addresses, ticket, cause -> CompletableFuture.completedFuture(next));
     }
 
     TunnelClient.Route from(String address) {

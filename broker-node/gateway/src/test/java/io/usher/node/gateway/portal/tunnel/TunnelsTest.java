@@ -94,6 +94,24 @@ class TunnelsTest {
     }
 
     @Test
+    void aClientGetsPastHostsThatRefuseOrCloseBeforeTheyAnswer() throws Exception {
+        try (TunnelFixture gateway = new TunnelFixture(folder, TunnelLimits.DEFAULT)) {
+            TunnelClient client = gateway.open(TunnelClient.Transport.WEBSOCKET);
+            assertThat(client.present("third")).isZero();
+            assertThat(client.openChannel("desk.example", 3389)).isZero();
+            client.startRdp();
+            try (Socket second = gateway.host.accept()) {
+                assertThat(second.getInputStream().read()).isNotNegative();
+            }
+
+            gateway.acceptTicket().getOutputStream().write(1);
+
+            assertThat(client.next()).isPresent();
+            assertThat(gateway.metric("tunnel_failures")).isZero();
+        }
+    }
+
+    @Test
     void connectsToTheHostOfTheTokenAndNotToTheOneThatTheClientNames() throws Exception {
         try (TunnelFixture gateway = gateway();
                 ServerSocketChannel other =

@@ -1,6 +1,5 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
-import io.usher.node.gateway.portal.http.PortalException;
 import io.vertx.core.Handler;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.ext.web.RoutingContext;
@@ -11,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * A WebSocket that answers each text, so that a page that waits for a response notices the loss of the gateway. It is
  * open to anyone, for the sign-in page, and has the limits of any browser connection.
  */
-final class HeartbeatRoute implements Handler<RoutingContext> {
+public final class HeartbeatRoute implements Handler<RoutingContext> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatRoute.class);
 
     @Override

@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.portal.http;
 
 import com.google.protobuf.Message;
 import io.grpc.ClientCall;
@@ -8,18 +8,19 @@ import io.grpc.protobuf.StatusProto;
 import io.usher.node.web.StreamedReply;
 
 /** Passes a broker's stream on to a browser, as fast as the browser reads it. Thread-safe. */
-final class ForwardedStream<Q, R extends Message> extends ClientCall.Listener<R> implements StreamedReply.Source {
+public final class ForwardedStream<Q, R extends Message> extends ClientCall.Listener<R>
+        implements StreamedReply.Source {
 
     private final ClientCall<Q, R> call;
     private final StreamedReply reply;
 
-    ForwardedStream(ClientCall<Q, R> call, StreamedReply reply) {
+    public ForwardedStream(ClientCall<Q, R> call, StreamedReply reply) {
         this.call = call;
         this.reply = reply;
     }
 
     /** Has to be called on the request's event loop, which also cancels the call. */
-    void start(Q request) {
+    public void start(Q request) {
         call.start(this, new Metadata());
         call.sendMessage(request);
         call.halfClose();
