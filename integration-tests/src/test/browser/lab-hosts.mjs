@@ -28,7 +28,7 @@ export function start([program, ...words], log) {
 }
 
 // The processes of this name that an account has on a host, without those that have exited.
-async function processes(host, account, name) {
+export async function processes(host, account, name) {
   const lines = (await output([...host.enter, "ps", "-e", "-o", "user:32=,stat=,pid=,comm=,args="])).split("\n");
   return lines.map((line) => line.trim().split(/ +/))
     .filter(([owner, state, , command]) => owner === account && !state.startsWith("Z") && command === name)

@@ -135,7 +135,8 @@ final class CoreAlgorithm implements Algorithm {
                 List.of(),
                 OptionalInt.of(report.startingMilliseats()),
                 machines.get(report.host()).cores(),
-                false, 0);
+                false,
+                0);
     }
 
     private int numberOf(HostId id) {

@@ -5,5 +5,5 @@ import org.junit.platform.suite.api.Suite;
 
 /** The stories that share a {@link PortalLab}. */
 @Suite(failIfNoTests = false)
-@SelectClasses({PortalStories.class, ApplicationStories.class, TunnelStories.class})
+@SelectClasses({PortalStories.class, ApplicationStories.class, TunnelStories.class, BrokenHostStories.class})
 class PortalIT {}

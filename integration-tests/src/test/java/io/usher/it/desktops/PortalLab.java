@@ -158,10 +158,15 @@ final class PortalLab implements Fixture {
 
     /** The same, with further fields in the script's {@code site}. */
     void playDesktopStory(String story, Map<String, ?> more) throws IOException {
+        playStory("portal-stories.mjs", story, more);
+    }
+
+    /** Runs a story of any script at the shared gateway, and returns what it printed. */
+    String playStory(String script, String story, Map<String, ?> more) throws IOException {
         Map<String, Object> facts =
                 facts(story, "https://127.0.0.1:" + gateway().port() + "/");
         facts.putAll(more);
-        play("portal-stories.mjs", facts);
+        return play(script, facts);
     }
 
     /** Runs a story of {@code application-stories.mjs}, and returns what it printed. */

@@ -20,6 +20,7 @@ public final class QueueOutlook {
     private final BrokerView view;
     private final Map<QueueEntryId, Integer> positions;
     private final boolean hasMachines;
+    private final List<Host> unhealthy;
 
     /** By what users ask for: the search reads every host of their pools, and most users ask for the same. */
     private final Map<List<Object>, Optional<Host>> awaited = new HashMap<>();
@@ -27,12 +28,19 @@ public final class QueueOutlook {
     public QueueOutlook(BrokerView view) {
         this.view = view;
         positions = QueueMapping.positions(view);
+        unhealthy = positions.isEmpty()
+                ? List.of()
+                : view.hosts().stream()
+                        .filter(host -> !host.isHealthy() && !host.isLost())
+                        .toList();
         hasMachines = !positions.isEmpty()
                 && view.hosts().stream().anyMatch(host -> host.power().isPresent() && !host.isReady());
     }
 
     public io.usher.proto.v1.QueueEntry describe(QueueEntry entry) {
-        var described = QueueMapping.toProto(entry, positions.getOrDefault(entry.id(), 0));
+        var described = QueueMapping.toProto(entry, positions.getOrDefault(entry.id(), 0)).toBuilder()
+                .setHostsUnhealthy(isAnyUnhealthy(entry))
+                .build();
         return awaited(entry)
                 .map(host -> host.powerState() == PowerState.FAILED
                         ? described.toBuilder()
@@ -42,6 +50,17 @@ public final class QueueOutlook {
                                 .setStartingHost(Names.of(host.id()))
                                 .build())
                 .orElse(described);
+    }
+
+    private boolean isAnyUnhealthy(QueueEntry entry) {
+        return !unhealthy.isEmpty()
+                && Demand.of(view, entry)
+                        .filter(demand -> unhealthy.stream().anyMatch(host -> serves(host, demand)))
+                        .isPresent();
+    }
+
+    private static boolean serves(Host host, Demand demand) {
+        return demand.ownHost().map(host.id()::equals).orElseGet(() -> demand.fits(host));
     }
 
     private Optional<Host> awaited(QueueEntry entry) {

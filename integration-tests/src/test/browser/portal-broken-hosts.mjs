@@ -1,0 +1,158 @@
+// h1 breaks in several ways, and is repaired: BrokenHostStories.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { usher } from "./commands.mjs";
+import { output, processes, restartAgent, start } from "./lab-hosts.mjs";
+import { awaitTerminal, run } from "./portal-desktop-steps.mjs";
+import { inChromium, play } from "./portal-lab.mjs";
+import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
+
+const [h1] = site.hosts;
+const onH1 = (script) => output([...h1.enter, "sh", "-ec", script]);
+const listedH1 = async () => (await usher("host", "list")).hosts.find(({ name }) => name === "hosts/h1");
+const sessionsOf = async (user) => (await usher("session", "list", `--user=${user}`)).sessions;
+const awaitRepair = () => until("h1 is back", async () => (await listedH1()).health.state !== "STATE_UNHEALTHY");
+
+async function kill(program) {
+  await onH1(`kill -KILL ${(await processes(h1, "root", program)).map(({ pid }) => pid).join(" ")}`);
+}
+
+async function restart(program) {
+  await onH1(`rm -f /run/xrdp/${program}.pid`);
+  start([...h1.enter, program, "--nodaemon"], join(h1.logs, `${program}.out`));
+}
+
+// Runs in the page. The list gets each headline of the curtain, and "" when it is lifted.
+function recordCurtain() {
+  const seen = [];
+  new MutationObserver(() => {
+    const headline = document.querySelector("#headline")?.textContent || null;
+    const now = document.querySelector("#curtain")?.hidden ? "" : headline;
+    if (now !== null && now !== seen.at(-1)) {
+      seen.push(now);
+      sessionStorage.setItem("seen", JSON.stringify(seen));
+    }
+  }).observe(document, { subtree: true, childList: true, attributes: true });
+}
+
+const seenOn = (page) => page.evaluate(() => JSON.parse(sessionStorage.getItem("seen")));
+
+async function signedIn(browser, user) {
+  const page = await visit(browser, site.portal);
+  await page.addInitScript(recordCurtain);
+  await signIn(page, user, site.passwords[user]);
+  await page.getByRole("link", { name: "Office desktop" }).waitFor();
+  return page;
+}
+
+async function click(page) {
+  await page.goto(site.portal);
+  await page.getByRole("link", { name: "Office desktop" }).click();
+}
+
+// The host breaks right after bob's assignment, before any check could have kept him away.
+async function landOnH2(page, cause, damage) {
+  const held = new Promise((resolve) => page.route("**/api/launch", resolve, { times: 1 }));
+  await click(page);
+  const route = await held;
+  const response = await route.fetch();
+  assert.equal((await sessionsOf("bob"))[0].host, "hosts/h1");
+  await usher("host", "enable", "h2");
+  await damage?.();
+  await step(`${cause}: from the assignment to h1 to the terminal on h2`, async () => {
+    await route.fulfill({ response });
+    await awaitTerminal(page);
+  });
+  assert.equal(await run(page, "bob", "hostname"), "h2");
+  const seen = await seenOn(page);
+  await until(`h1 is listed with ${cause}`, async () =>
+    (await listedH1()).health.problems.some((problem) => problem.cause === cause));
+  await usher("host", "drain", "h2");
+  await page.goto(site.portal);
+  await usher("session", "reset", "--yes", (await sessionsOf("bob"))[0].name.replace("sessions/", ""));
+  await until("bob has no session", async () => (await sessionsOf("bob")).length === 0);
+  return seen;
+}
+
+async function killSessionManager(bob) {
+  assert.deepEqual(await landOnH2(bob, "CAUSE_SESSION_MANAGER_DOWN", () => kill("xrdp-sesman")), ["Connecting…", ""]);
+  await restart("xrdp-sesman");
+  await awaitRepair();
+}
+
+// The lab's homes are elsewhere, and its desktop writes nothing, so it gets a first line that does.
+async function fillHome(bob) {
+  const seen = await landOnH2(bob, "CAUSE_DISK", () => onH1(`
+    mount -t tmpfs -o size=4k tmpfs /home
+    fallocate --length 4k /home/full
+    sed -i '1a echo started >/home/log || exit 1' /etc/xrdp/startwm.sh`));
+  assert.deepEqual(new Set(seen), new Set(["Connecting…", ""]));
+  await onH1("sed -i 2d /etc/xrdp/startwm.sh; umount --lazy /home");
+  await awaitRepair();
+}
+
+async function filterPort(bob) {
+  const [{ endpoint }] = (await listedH1()).routes;
+  await usher("host", "update", "h1", `--route=direct=127.0.0.1:${site.filteredPort}`);
+  assert.deepEqual(await landOnH2(bob, "CAUSE_UNREACHABLE"), ["Connecting…", ""]);
+  await usher("host", "update", "h1", `--route=direct=${endpoint}`);
+  // Sooner than the end of the ejection.
+  await restartAgent(h1);
+  await awaitRepair();
+}
+
+async function refusePassword(alice) {
+  await onH1(`
+    cp --archive /etc/shadow /tmp/shadow
+    sed -i "s|^alice:[^:]*|alice:$(openssl passwd -6 changed)|" /tmp/shadow
+    mount --bind /tmp/shadow /etc/shadow`);
+  await step("h1 refuses the password: from the click to the portal's question", async () => {
+    await click(alice);
+    await alice.getByText("didn’t accept your sign-in").waitFor();
+  });
+  assert.deepEqual(await seenOn(alice), ["Connecting…"]);
+  await inThreeWidths(alice, "host-password");
+  await step("no fault: from the new password to the terminal", async () => {
+    await alice.getByLabel("Password").fill("changed");
+    await alice.keyboard.press("Enter");
+    await alice.waitForURL("**/desktop.html?*");
+    await awaitTerminal(alice);
+  });
+  await alice.waitForResponse("**/api/logon-succeeded");
+  assert.ok((await listedH1()).health.logonDuration);
+  await onH1("umount --lazy /etc/shadow; rm /tmp/shadow");
+}
+
+async function stopXrdp(alice, bob) {
+  const shell = await run(alice, "alice", "echo $(hostname) $$");
+  await alice.goto(site.portal);
+  await until("alice has left", async () => (await sessionsOf("alice"))[0].state === "STATE_DISCONNECTED");
+  assert.deepEqual(await landOnH2(bob, "CAUSE_RDP_SERVER_DOWN", () => kill("xrdp")), ["Connecting…", ""]);
+  await step("alice reads why her session cannot be reached, and bob why he gets none", async () => {
+    await click(alice);
+    await alice.getByRole("heading", { name: "Your session is still running" }).waitFor();
+    await alice.getByText("The remote desktop service on the remote computer isn’t working").waitFor();
+    await picture(alice, "host-broken-session");
+    await click(bob);
+    await bob.getByText("One or more remote computers are out of order").waitFor();
+    await picture(bob, "host-broken-queue");
+  });
+  await restart("xrdp");
+  await awaitTerminal(bob);
+  await step("after the repair she returns to her session", async () => {
+    await alice.getByRole("button", { name: "Try again" }).click();
+    await awaitTerminal(alice);
+  });
+  assert.equal(await run(alice, "alice", "echo $(hostname) $$"), shell);
+}
+
+await play({
+  brokenHosts: inChromium(async (browser) => {
+    const [alice, bob] = [await signedIn(browser, "alice"), await signedIn(browser, "bob")];
+    await killSessionManager(bob);
+    await fillHome(bob);
+    await filterPort(bob);
+    await refusePassword(alice);
+    await stopXrdp(alice, bob);
+  })
+});

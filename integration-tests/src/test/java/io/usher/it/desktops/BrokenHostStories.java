@@ -1,0 +1,44 @@
+package io.usher.it.desktops;
+
+import io.usher.it.browser.BrowserScript;
+import io.usher.it.fixture.Stories;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A click on a tile while a real host is broken. The steps are in {@code portal-broken-hosts.mjs}. */
+@Stories
+@Tag("desktops")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class BrokenHostStories {
+    private final PortalLab lab;
+
+    BrokenHostStories(PortalLab lab) {
+        this.lab = lab;
+    }
+
+    @BeforeAll
+    static void assumeTools() {
+        BrowserScript.assumeTools();
+    }
+
+    @Test
+    void theSameClickLandsOnAnotherHostOrSaysWhyNot() throws IOException {
+        // With a full backlog, Linux drops further connection requests like a firewall.
+        try (ServerSocket filtered = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket first = new Socket();
+                Socket second = new Socket()) {
+            first.connect(filtered.getLocalSocketAddress());
+            second.connect(filtered.getLocalSocketAddress());
+            System.out.println(lab.playStory(
+                    "portal-broken-hosts.mjs", "brokenHosts", Map.of("filteredPort", filtered.getLocalPort())));
+        }
+    }
+}
