@@ -91,7 +91,7 @@ assert.deepEqual(troubles(leaderless, []).map(({ level }) => level), ["bad"], "s
 
 const packed = {
   name: "pools/office", hostCount: 3, openHostCount: 0, lostHostCount: 0, offHostCount: 3, startingHostCount: 0,
-  failedHostCount: 0, freeSeatCount: 0, waitingCount: 0, minOpenHosts: 0
+  failedHostCount: 0, unhealthyHostCount: 0, freeSeatCount: 0, waitingCount: 0, minOpenHosts: 0
 };
 const problems = (changes) => troubles(well, [{ ...packed, ...changes }]).map(({ text }) => text);
 assert.deepEqual(problems({}), [], "hosts that are off are no problem");
@@ -99,6 +99,7 @@ assert.deepEqual(problems({ openHostCount: 1, offHostCount: 2 }), [], "nor is a 
 assert.deepEqual(problems({ offHostCount: 2, startingHostCount: 1, waitingCount: 2 }), []);
 assert.deepEqual(problems({ waitingCount: 2 }), ["Pool office: no open hosts and 2 waiting."], "unless none starts");
 assert.deepEqual(problems({ offHostCount: 2, failedHostCount: 1 }), ["Pool office: 1 host failed to start or stop."]);
+assert.deepEqual(problems({ offHostCount: 2, unhealthyHostCount: 1 }), ["Pool office: 1 host unhealthy."]);
 
 // As much of a page as a sentence needs.
 class Part {

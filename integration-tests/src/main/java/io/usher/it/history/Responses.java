@@ -82,6 +82,7 @@ final class Responses {
                     .clearSeatCount()
                     .clearOpenHostCount()
                     .clearLostHostCount()
+                    .clearUnhealthyHostCount()
                     .clearFreeSeatCount()
                     .clearWaitingCount()
                     .build();

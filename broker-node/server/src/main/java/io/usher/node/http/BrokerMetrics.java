@@ -211,7 +211,7 @@ public final class BrokerMetrics implements MultiCollector {
                 peer -> Math.max(0, status.committed() - peer.committed().orElseThrow()));
     }
 
-    private static void addPools(Gauges gauges, List<PoolLevel> pools) {
+    private static void addHosts(Gauges gauges, List<PoolLevel> pools) {
         gauges.add("usher_pool_hosts_up", "Hosts of the pool that are up.", pools, BrokerMetrics::label, PoolLevel::up)
                 .add(
                         "usher_pool_hosts_lost",
@@ -225,7 +225,17 @@ public final class BrokerMetrics implements MultiCollector {
                         pools,
                         BrokerMetrics::label,
                         PoolLevel::open)
-                .add("usher_pool_sessions", "Live sessions.", pools, BrokerMetrics::label, PoolLevel::sessions)
+                .add(
+                        "usher_pool_hosts_unhealthy",
+                        "Hosts of the pool that are up, but whose health checks or logons fail.",
+                        pools,
+                        BrokerMetrics::label,
+                        PoolLevel::unhealthy);
+    }
+
+    private static void addPools(Gauges gauges, List<PoolLevel> pools) {
+        addHosts(gauges, pools);
+        gauges.add("usher_pool_sessions", "Live sessions.", pools, BrokerMetrics::label, PoolLevel::sessions)
                 .add(
                         "usher_pool_sessions_pending",
                         "Sessions of the pool that are assigned and whose user has not connected yet.",

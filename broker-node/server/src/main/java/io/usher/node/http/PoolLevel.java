@@ -1,11 +1,11 @@
 package io.usher.node.http;
 
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
 import io.usher.core.state.SeatUse;
+import io.usher.node.api.counts.PoolCounts;
 import io.usher.node.api.counts.PowerCounts;
 import java.util.List;
 
@@ -25,6 +25,7 @@ record PoolLevel(
         PoolId pool,
         int up,
         int lost,
+        int unhealthy,
         int open,
         int sessions,
         int pending,
@@ -55,7 +56,7 @@ record PoolLevel(
                 continue;
             }
             up++;
-            if (host.settings().logonControl() == LogonControl.ENABLED) {
+            if (host.isOpen()) {
                 open++;
                 SeatUse use = SeatUse.shown(view, host);
                 seats += use.seats();
@@ -66,6 +67,7 @@ record PoolLevel(
                 pool,
                 up,
                 lost,
+                PoolCounts.unhealthy(view.hostsOf(pool)),
                 open,
                 sessions,
                 pending,

@@ -4,8 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
 import io.grpc.Status.Code;
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.ReportLogon;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.health.LogonOutcome;
+import io.usher.core.model.session.Fence;
+import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ControlHostLogonsRequest;
 import io.usher.proto.v1.GetPoolRequest;
 import io.usher.proto.v1.Host;
@@ -17,6 +25,7 @@ import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.ReadConsistency;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +116,31 @@ class PoolReadGrpcTest {
         assertThat(pool.getSeatCount()).isEqualTo(500);
         assertThat(pool.getFreeSeatCount()).isEqualTo(249);
         assertThat(pool.getWaitingCount()).isZero();
+    }
+
+    @Test
+    void anUnhealthyHostOffersNoSeats() {
+        api.furnish();
+        api.addHost("h2");
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.HEALTH));
+        Assignment assigned = api.sessions()
+                .assignSession(AssignSessionRequest.newBuilder()
+                        .setUser("alice")
+                        .setResource("resources/desk")
+                        .build())
+                .getAssignment();
+        api.broker.apply(new ReportLogon(
+                Names.session(assigned.getSession()),
+                new Fence(LogPosition.parse(assigned.getFence())),
+                LogonOutcome.UNREACHABLE,
+                "",
+                Optional.empty()));
+
+        Pool pool = pools.get("office");
+
+        assertThat(pool.getUnhealthyHostCount()).isEqualTo(1);
+        assertThat(pool.getOpenHostCount()).isEqualTo(1);
+        assertThat(pool.getFreeSeatCount()).isEqualTo(250);
     }
 
     @Test

@@ -59,6 +59,7 @@ class MonitoringTest {
 
         assertThat(metrics())
                 .contains("usher_pool_hosts_up{pool=\"office\"} 2.0")
+                .contains("usher_pool_hosts_unhealthy{pool=\"office\"} 0.0")
                 .contains("usher_pool_hosts_lost{pool=\"office\"} 0.0")
                 .contains("usher_pool_seats{pool=\"office\"} 6.0")
                 .contains("usher_pool_seats_free{pool=\"office\"} 5.0")

@@ -1,10 +1,10 @@
 package io.usher.node.api.counts;
 
 import io.usher.core.model.host.Host;
-import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
+import java.util.Collection;
 
 /**
  * A pool with the sums over its hosts.
@@ -12,12 +12,21 @@ import io.usher.core.state.SeatUse;
  * @param hosts hosts that belong to it
  * @param open hosts that are up and accept new sessions
  * @param lost hosts whose agents have stopped answering
+ * @param unhealthy hosts that are up, but on which logons do not work
  * @param sessions live sessions on them
  * @param seats seats of the hosts that are up and of the open ones
  * @param waiting places in its queue
  */
 public record PoolCounts(
-        Pool pool, int hosts, int open, int lost, int sessions, Seats seats, int waiting, PowerCounts power) {
+        Pool pool,
+        int hosts,
+        int open,
+        int lost,
+        int unhealthy,
+        int sessions,
+        Seats seats,
+        int waiting,
+        PowerCounts power) {
 
     /**
      * Seats of a pool.
@@ -27,6 +36,13 @@ public record PoolCounts(
      * @param free seats of the open hosts that are not taken
      */
     public record Seats(long up, long open, long free) {}
+
+    /** Counts the hosts that run and are unhealthy. Those that are lost or off have their own counts. */
+    public static int unhealthy(Collection<Host> hosts) {
+        return (int) hosts.stream()
+                .filter(host -> host.isReady() && !host.isHealthy())
+                .count();
+    }
 
     /** Computes the sums; reads each host of the pool. */
     public static PoolCounts of(Pool pool, BrokerView view) {
@@ -46,7 +62,7 @@ public record PoolCounts(
             }
             SeatUse use = SeatUse.shown(view, host);
             seats += use.seats();
-            if (host.settings().logonControl() == LogonControl.ENABLED) {
+            if (host.isOpen()) {
                 open++;
                 openSeats += use.seats();
                 free += use.free();
@@ -58,6 +74,7 @@ public record PoolCounts(
                 hosts,
                 open,
                 lost,
+                unhealthy(view.hostsOf(pool.id())),
                 sessions,
                 new Seats(seats, openSeats, free),
                 waiting,

@@ -202,6 +202,7 @@ public final class PoolMapping {
                 .setSeatCount(counted.seats().up())
                 .setOpenHostCount(counted.open())
                 .setLostHostCount(counted.lost())
+                .setUnhealthyHostCount(counted.unhealthy())
                 .setOffHostCount(counted.power().off())
                 .setStartingHostCount(counted.power().starting())
                 .setFailedHostCount(counted.power().failed())

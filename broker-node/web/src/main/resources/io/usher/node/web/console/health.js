@@ -98,7 +98,8 @@ export function remarks(pool) {
   }
   const waiting = pool.waitingCount > 0 ? ` and ${count(pool.waitingCount)} waiting` : "";
   const resting = pool.offHostCount + pool.startingHostCount;
-  const closed = pool.hostCount - pool.openHostCount - pool.lostHostCount - pool.failedHostCount - resting;
+  const broken = pool.lostHostCount + pool.failedHostCount + pool.unhealthyHostCount;
+  const closed = pool.hostCount - pool.openHostCount - broken - resting;
   const isShort = !hasReserve(pool);
   return [
     isShort && pool.openHostCount === 0 && { level: "bad", text: `no open hosts${waiting}` },
@@ -106,6 +107,7 @@ export function remarks(pool) {
       && { level: waiting ? "bad" : "warning", text: `full${waiting}` },
     pool.failedHostCount > 0
       && { level: "warning", text: `${many(pool.failedHostCount, "host")} failed to start or stop` },
+    pool.unhealthyHostCount > 0 && { level: "warning", text: `${many(pool.unhealthyHostCount, "host")} unhealthy` },
     pool.lostHostCount > 0 && { level: "warning", text: `${many(pool.lostHostCount, "host")} lost` },
     pool.openHostCount + pool.startingHostCount < pool.minOpenHosts
       && { level: "warning", text: `fewer than ${many(pool.minOpenHosts, "open host")}` },

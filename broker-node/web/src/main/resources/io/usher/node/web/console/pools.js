@@ -51,7 +51,8 @@ export function poolCard({ pools, hasMorePools }, redraw) {
 // Whether a lost host is closed does not show in the figures of its pool.
 export function logonButtons(pool) {
   return [
-    pool.openHostCount + pool.lostHostCount + pool.offHostCount > 0 && offer("Drain", drain(pool.name, pool)),
+    pool.openHostCount + pool.lostHostCount + pool.offHostCount + pool.unhealthyHostCount > 0
+      && offer("Drain", drain(pool.name, pool)),
     pool.openHostCount < pool.hostCount && offer("Enable", open(pool.name))
   ];
 }
