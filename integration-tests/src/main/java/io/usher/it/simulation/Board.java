@@ -41,6 +41,10 @@ final class Board {
         seated[host]++;
     }
 
+    void release(int host) {
+        seated[host]--;
+    }
+
     void take(Report report) {
         Machine machine = machines.get(report.host());
         sumOfRatios[report.host()] = (double) report.sessions() / machine.seats()

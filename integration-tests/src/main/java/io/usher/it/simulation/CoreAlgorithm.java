@@ -16,16 +16,19 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.Reply;
+import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
@@ -103,9 +106,27 @@ final class CoreAlgorithm implements Algorithm {
 
     @Override
     public void arrived(Logon logon, long nowMillis) {
-        Granted granted = Optional.ofNullable(travelling.remove(logon.user())).orElseThrow();
+        Granted granted = takeGrant(logon);
         answer(
                 new RedeemTicket(granted.host(), granted.incarnation(), 0, granted.session(), granted.fence(), false),
+                nowMillis);
+    }
+
+    /** Returns the assignment of a user who is on the way to a host, and forgets it. */
+    Granted takeGrant(Logon logon) {
+        return Optional.ofNullable(travelling.remove(logon.user())).orElseThrow();
+    }
+
+    /** Sends the inventory of an agent that has carried out all its orders. */
+    void report(int host, List<InventoryEntry> sessions, HealthReport health, long nowMillis) {
+        answer(
+                new ReportInventory(
+                                ids.get(host),
+                                incarnations.get(host),
+                                index,
+                                broker.view().applied(),
+                                sessions)
+                        .with(health),
                 nowMillis);
     }
 
@@ -143,7 +164,7 @@ final class CoreAlgorithm implements Algorithm {
         return Optional.ofNullable(numbers.get(id)).orElseThrow();
     }
 
-    private Answer answer(Command command, long nowMillis) {
+    Answer answer(Command command, long nowMillis) {
         Reply reply = apply(command, nowMillis);
         if (reply instanceof Answer answer) {
             return answer;

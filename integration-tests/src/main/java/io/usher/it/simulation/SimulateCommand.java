@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Simulates logon storms and prints one table. */
+/** Simulates logon storms and broken hosts, and prints a table for each. */
 @Command(
         name = "simulate",
         mixinStandardHelpOptions = true,
@@ -27,6 +27,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final int MAX_HOSTS = 20_000;
     private static final int MAX_SEEDS = 1_000;
     private static final int WEEK_SEEDS = 9;
+    private static final int OUTAGE_SEEDS = 15;
 
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -43,6 +44,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--week", description = "Instead of storms, simulate what power management saves in a week.")
     private boolean week;
 
+    @Option(names = "--broken", description = "Simulate only the pools with broken hosts.")
+    private boolean broken;
+
     @Option(names = "--out", required = true, description = "Folder for the results and the chart.")
     private Path out = Path.of("");
 
@@ -57,11 +61,23 @@ public final class SimulateCommand implements Callable<Integer> {
         hosts.ifPresent(number -> requireRange("--hosts", number, MIN_HOSTS, MAX_HOSTS));
         seeds.ifPresent(number -> requireRange("--seeds", number, 1, MAX_SEEDS));
         if (week) {
-            String table = WeekReport.table(seeds.orElse(quick ? 1 : WEEK_SEEDS));
-            Files.writeString(Files.createDirectories(out).resolve("week.txt"), table);
-            System.out.print(table);
+            publish("week.txt", WeekReport.table(seeds.orElse(quick ? 1 : WEEK_SEEDS)));
             return 0;
         }
+        if (!broken) {
+            simulateStorms();
+            System.out.println();
+        }
+        publish("broken-hosts.txt", OutageReport.table(seeds.orElse(quick ? 1 : OUTAGE_SEEDS)));
+        return 0;
+    }
+
+    private void publish(String file, String table) throws IOException {
+        Files.writeString(Files.createDirectories(out).resolve(file), table);
+        System.out.print(table);
+    }
+
+    private void simulateStorms() throws IOException {
         SimulationPlan plan = quick ? SimulationPlan.quick() : SimulationPlan.full();
         plan = hosts.map(plan::withHosts).orElse(plan);
         plan = seeds.map(plan::withSeeds).orElse(plan);
@@ -75,7 +91,6 @@ public final class SimulateCommand implements Callable<Integer> {
         System.out.println("figures: " + folder.resolve("placement.json"));
         PlacementPicture.write(report, folder.resolve("placement.png"));
         System.out.println("picture: " + folder.resolve("placement.png"));
-        return 0;
     }
 
     private static SimulationReport simulate(SimulationPlan plan) {
