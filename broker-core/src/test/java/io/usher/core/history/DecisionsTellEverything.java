@@ -77,7 +77,8 @@ final class DecisionsTellEverything implements Invariant {
             List<Found> here =
                     NaiveLabels.search(t.before(), pool, resource, t.asked().orElseThrow());
             ofEach.add(here);
-            List<Found> suitable = NaiveLabels.suitable(t.before(), pool, resource, decision.user());
+            List<Found> suitable =
+                    NaiveHealth.offered(t.before(), pool, resource, t.asked().orElseThrow());
             suitable.forEach(host -> counts.merge(host.verdict(), 1, Integer::sum));
             int others = Recount.hosts(t.before(), pool).size() - suitable.size();
             if (others > 0) {

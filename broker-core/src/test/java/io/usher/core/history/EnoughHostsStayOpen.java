@@ -43,6 +43,7 @@ final class EnoughHostsStayOpen implements Invariant {
 
     private static boolean isOpen(Host host) {
         return host.isReady()
+                && host.isHealthy()
                 && host.settings().logonControl() == LogonControl.ENABLED
                 && !host.status().load().draining();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.Answer.Redeemed;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.RedeemTicket;
+import io.usher.core.command.ReportInventory;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonFailures;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /**
  * Failed logons of a host are the leases that ended with nobody arrived, since the last arrival, the last start of its
  * agent, or five minutes without one; none of them from level 3 on. Three more when the host says itself that it could
- * not let somebody in.
+ * not let somebody in, unless it reports its health.
  */
 final class FailedLogonsAreCounted implements Invariant {
 
@@ -54,9 +55,11 @@ final class FailedLogonsAreCounted implements Invariant {
     }
 
     private static boolean hasTurnedAway(Transition t, Host host) {
-        return t.before().sessions().stream()
-                .filter(session -> session.host().equals(host.id()))
-                .anyMatch(session -> Unserved.isReported(t, session));
+        return t.step().command() instanceof ReportInventory inventory
+                && inventory.health().isEmpty()
+                && t.before().sessions().stream()
+                        .filter(session -> session.host().equals(host.id()))
+                        .anyMatch(session -> Unserved.isReported(t, session));
     }
 
     private static int failed(Transition t, Host host) {

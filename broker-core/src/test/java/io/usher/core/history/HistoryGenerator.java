@@ -89,7 +89,9 @@ public final class HistoryGenerator {
         add(36, view -> filters.assignSession());
         add(12, new LaunchCommands(chance)::askAgain);
         add(15, hosts::redeemTicket);
-        add(15, hosts::reportInventory);
+        HealthCommands health = new HealthCommands(chance);
+        add(15, view -> health.withHealth(hosts.reportInventory(view), view));
+        add(4, health::reportLogon);
         add(6, hosts::reportLoads);
         add(3, view -> new ReviewScaling());
         add(5, view -> new ExpireLeases(chance.between(1, 4)));

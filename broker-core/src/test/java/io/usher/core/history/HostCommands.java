@@ -121,7 +121,7 @@ final class HostCommands {
         return new RedeemTicket(host, incarnation(view, host), epoch(view, host), id, fence, chance.percent(25));
     }
 
-    Command reportInventory(BrokerView view) {
+    ReportInventory reportInventory(BrokerView view) {
         HostId id = chance.oneOf(Names.HOSTS);
         SortedMap<String, InventoryEntry> entries = new TreeMap<>();
         view.sessionsOn(id).forEach(session -> maybeListed(view, session, entries));

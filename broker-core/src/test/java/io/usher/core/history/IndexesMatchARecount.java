@@ -171,6 +171,7 @@ final class IndexesMatchARecount implements Invariant {
                                 byDeadline.stream()
                                         .map(session -> session.grant().leaseEnds()),
                                 failing.stream().map(IndexesMatchARecount::forgotten),
+                                image.hosts().stream().flatMap(host -> host.health().until().stream()),
                                 image.sessions().stream()
                                         .flatMap(session -> NaiveLaunches.reservations(session).stream())
                                         .map(TicketLaunch::reservedUntil),

@@ -22,6 +22,7 @@ final class Invariants {
                 new OnlyOpenResourcesCount(),
                 new EnoughHostsStayOpen(),
                 new FailedLogonsAreCounted(),
+                new HealthHasAnExit(),
                 new StepsAreDoneOnce(),
                 new BatchesTakeTurns(),
                 new QueueIsFair(),

@@ -26,7 +26,7 @@ final class NaiveLabels {
      * a site of the first release also one whose logons fail while others are free.
      */
     static List<Found> search(StateImage image, PoolId pool, Resource resource, AssignSession command) {
-        List<Found> suitable = suitable(image, pool, resource, command.user());
+        List<Found> suitable = NaiveHealth.offered(image, pool, resource, command);
         boolean isAnySound = suitable.stream().anyMatch(Found::isSound);
         boolean isAnyBelowCeiling =
                 suitable.stream().anyMatch(found -> found.isSound() && found.verdict() != Verdict.OVERLOADED);

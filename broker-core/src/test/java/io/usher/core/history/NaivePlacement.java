@@ -93,8 +93,8 @@ final class NaivePlacement {
 
     /** The verdict on a host for its owner. */
     static Verdict ofOwner(StateImage image, Host host, UserName user) {
-        Verdict verdict =
-                NaiveLaunches.forUser(image, user, host.id(), closed(host).orElseGet(() -> verdictOfOwn(image, host)));
+        Verdict verdict = NaiveLaunches.forUser(
+                image, user, host.id(), closed(host).orElseGet(() -> verdictOfOwn(image, host, true)));
         boolean isPlaceable = verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
         return isPlaceable && Recount.decidesAnew(image) && NaiveBindings.isHeldByOthers(image, host)
                 ? Verdict.OCCUPIED
@@ -125,11 +125,11 @@ final class NaivePlacement {
                 return Verdict.OCCUPIED;
             }
         }
-        return verdictOfOwn(image, host);
+        return verdictOfOwn(image, host, false);
     }
 
     /** What is left to say of a host that is open and, where hosts have owners, one's own. */
-    private static Verdict verdictOfOwn(StateImage image, Host host) {
+    private static Verdict verdictOfOwn(StateImage image, Host host, boolean isForOwner) {
         if (host.powerState() != PowerState.ON) {
             return host.powerState() == PowerState.FAILED
                     ? Verdict.POWER_FAILED
@@ -139,6 +139,9 @@ final class NaivePlacement {
                 && !host.power().map(HostPower::use).equals(Optional.of(MachineUse.CLEAN))) {
             return Verdict.NOT_RESET;
         }
+        if (NaiveHealth.isClosed(image, host, isForOwner)) {
+            return Verdict.UNHEALTHY;
+        }
         if (Recount.taken(image, host.id()) >= Recount.seats(image, host)) {
             return Verdict.FULL;
         }
@@ -146,7 +149,9 @@ final class NaivePlacement {
         if (limit != 0 && Recount.guarded(image, host.id()) >= limit) {
             return Verdict.LOGONS_PENDING;
         }
-        return host.status().failures().failedLogons() >= 3 ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+        return host.status().failures().failedLogons() >= 3 || NaiveHealth.isLastResort(image, host)
+                ? Verdict.DEMOTED
+                : Verdict.ELIGIBLE;
     }
 
     private static long score(StateImage image, Host host, PoolSettings settings) {

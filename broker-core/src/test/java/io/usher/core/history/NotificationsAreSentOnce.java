@@ -92,6 +92,11 @@ final class NotificationsAreSentOnce implements Invariant {
                     .filter(host -> !host.isUp() && host.powerState() == PowerState.ON)
                     .count();
         }
+        if (condition.measure() == NotificationMeasure.UNHEALTHY_HOSTS) {
+            return (int) hosts.stream()
+                    .filter(host -> host.isReady() && host.health().needsAttention())
+                    .count();
+        }
         if (condition.measure() == NotificationMeasure.FAILED_HOSTS) {
             return (int) hosts.stream()
                     .filter(host -> host.powerState() == PowerState.FAILED)
@@ -110,7 +115,7 @@ final class NotificationsAreSentOnce implements Invariant {
                 .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
                 .filter(host -> !host.isLost() && host.powerState() != PowerState.FAILED)
                 .filter(host -> host.powerState() != PowerState.ON
-                        || !host.status().load().draining())
+                        || (!host.status().load().draining() && host.isHealthy()))
                 .toList();
         int taken = open.stream().mapToInt(host -> taken(image, host)).sum();
         int seats = open.stream()

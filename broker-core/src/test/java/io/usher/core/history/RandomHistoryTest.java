@@ -58,6 +58,16 @@ class RandomHistoryTest {
         LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
     }
 
+    @Test
+    void everythingHoldsWithUnhealthyHosts() {
+        Stage founded = Stage.empty();
+        founded.tell("FoundSite id=main featureLevel=5");
+        long first = Long.getLong("usher.seed", new Random().nextLong());
+        System.out.println("Histories at level 5 from seed " + first + "; to run again: -Dusher.seed=" + first);
+
+        LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
+    }
+
     /** Other histories seldom get to a second batch. */
     @Test
     void everythingHoldsWhileSchedulesRoll() {
