@@ -72,6 +72,7 @@ tests:
       - {series: 'usher_raft_silence_seconds{instance="b1", peer="b2"}', values: '0+30x60'}
       - {series: 'usher_pool_hosts_lost{instance="b1", pool="desks"}', values: '2x60'}
       - {series: 'usher_pool_hosts_lost{instance="b2", pool="lab"}', values: '2x60'}
+      - {series: 'usher_host_unhealthy{instance="b1", pool="desks", host="h1", cause="disk"}', values: '1x50 stale _ _ 1x6'}
       - {series: 'usher_pool_seats{instance="b1", pool="desks"}', values: '100x60'}
       - {series: 'usher_pool_seats_free{instance="b1", pool="desks"}', values: '5x60'}
       - {series: 'usher_pool_seats{instance="b1", pool="empty"}', values: '0x60'}
@@ -93,6 +94,7 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="UsherBrokerSilent", alertstate="firing", site="demo", peer="b2", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="UsherHostsLost", alertstate="firing", site="demo", pool="desks", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="UsherHostUnhealthy", alertstate="firing", site="demo", pool="desks", host="h1", cause="disk", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="UsherPoolNearlyFull", alertstate="firing", site="demo", pool="desks", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="UsherPoolNearlyFull", alertstate="firing", site="demo", pool="drained", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="UsherDiskFillingUp", alertstate="firing", instance="b1", site="demo", broker="b1", severity="warning"}', value: 1}

@@ -138,6 +138,24 @@ async function theHelpDeskSeesWhyAMachineDidNotStart(page) {
   await fitsEverywhere(page, "power-host");
 }
 
+async function anUnreachableHostIsNamedWithCauseAndRemedy(page) {
+  const resource = { kind: "KIND_DESKTOP", pools: ["pools/office"] };
+  await site.call("ResourceService/CreateResource", { resourceId: "probe", resource });
+  await site.call("PoolService/ControlPoolLogons", { name: "pools/office", logonControl: "LOGON_CONTROL_ENABLED" });
+  const { assignment } = await site.call("SessionService/AssignSession", { user: "uwe", resource: "resources/probe" });
+  const { session, fence, host } = assignment;
+  const report = (result) => site.call("HostHealthService/ReportLogon", { session, fence, ...result });
+  await report({ outcome: "LOGON_OUTCOME_SUCCEEDED", duration: "1.4s" });
+  await report({ outcome: "LOGON_OUTCOME_UNREACHABLE", detail: "<b>timed out</b>" });
+  await page.goto(`${address}#view=hosts`);
+  const unhealthy = page.getByRole("row").filter({ hasText: "unhealthy: unreachable" });
+  await unhealthy.getByText("1.4 s").waitFor();
+  await fitsEverywhere(page, "health-hosts");
+  await unhealthy.getByRole("link", { name: host.replace("hosts/", "") }).click();
+  await page.getByText("(<b>timed out</b>). What to do: check firewalls").waitFor();
+  await fitsEverywhere(page, "health-host");
+}
+
 async function aStoppedGatewayIsRemoved(page) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
   const gateway = {
@@ -208,7 +226,7 @@ await withBrowser(async (browser) => {
   for (const story of [
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
-    theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved
+    theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy
   ]) {
     await story(page).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

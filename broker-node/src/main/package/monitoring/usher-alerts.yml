@@ -35,6 +35,22 @@ groups:
             fewer failures. 'usher cluster status' shows the state of the others. Restart the broker; if its disk or
             machine is lost, replace it with 'usher broker replace'.
 
+      - alert: UsherHostUnhealthy
+        # An ejected host is tried again from time to time, which must not resolve the alert.
+        expr: |
+          max by (site, pool, host, cause) (
+            max_over_time(usher_host_unhealthy[3m])
+            * on (job, instance) group_left (site) (usher_broker and on (job, instance) usher_is_primary == 1)
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Host {{ $labels.host }} of site {{ $labels.site }} is unhealthy: {{ $labels.cause }}"
+          description: >-
+            Logons fail on it, so new sessions go to other hosts. 'usher host check {{ $labels.host }}' shows the
+            details and what to do. The host returns by itself once it works.
+
       - alert: UsherHostsLost
         expr: |
           max by (site, pool) (

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.usher.core.command.Command;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.authority.RenewedKey;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -50,6 +51,9 @@ final class RecordWriter {
     }
 
     static String text(Object value) {
+        if (value instanceof RenewedKey key) {
+            return key.keySha256();
+        }
         if (value instanceof Optional<?> optional) {
             return optional.map(RecordWriter::text).orElse("none");
         }

@@ -1,7 +1,5 @@
 package io.usher.node.command;
 
-import io.usher.core.command.ReportLogon;
-import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.command.AdmitNext;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.ChallengeSignIn;
@@ -36,6 +34,7 @@ import io.usher.core.command.RemoveBroker;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
+import io.usher.core.command.ReportLogon;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.command.ReviewPower;
@@ -59,6 +58,7 @@ import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
+import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
@@ -138,7 +138,14 @@ final class CommandsWithoutVerb {
                             ""),
                     "a portal, when a person adds one"),
             Map.entry(new RecordLogon(new SessionId(new LogPosition(9, 0)), "cn:m1", true), "a portal, at a logon"),
-Map.entry(new ReportLogon(new SessionId(new LogPosition(9, 0)), new Fence(new LogPosition(9, 0)), LogonOutcome.NO_DESKTOP, "", Optional.empty()), "a gateway or a client, after a logon"),
+            Map.entry(
+                    new ReportLogon(
+                            new SessionId(new LogPosition(9, 0)),
+                            new Fence(new LogPosition(9, 0)),
+                            LogonOutcome.NO_DESKTOP,
+                            "",
+                            Optional.empty()),
+                    "a gateway or a client, after a logon"),
             Map.entry(
                     new RecordShadow(new SessionId(new LogPosition(9, 0)), "user:helga", true, ShadowOutcome.DECLINED),
                     "a portal, for the help desk"),

@@ -27,6 +27,8 @@ import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
+import io.usher.node.api.agent.HostHealthGrpc;
+import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
@@ -154,6 +156,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(SampleAuthority.sharedAddress(calls))
                 .addService(new HostGrpc(calls, watches))
                 .addService(new SessionGrpc(calls, tickets(), watches))
+                .addService(new HostHealthGrpc(calls, () -> List.of(new LocalAgents(calls, notices))))
                 .addService(new QueueGrpc(calls, waiting))
                 .addService(new ActionGrpc(calls))
                 .addService(new ScalingGrpc(calls, watches))

@@ -7,6 +7,7 @@ import { offer } from "./dialog.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
 import { removeHost } from "./drain.js";
 import { hostFacts } from "./host-facts.js";
+import { healthProblems } from "./host-health.js";
 import { hostButtons, hostTable } from "./hosts.js";
 import { failedLaunchesCard, sessionHelperNote } from "./launches.js";
 import { pager } from "./paging.js";
@@ -70,7 +71,8 @@ function hostHeading(host, pools) {
       host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
       offer("Restart", restart(host))
     ], machineButtons(host), host.state === "STATE_OFF" && offer("Remove", removeHost(host))),
-    element("div", { class: "card" }, hostTable(host), hostFacts(host), powerFailure(host), sessionHelperNote(host))
+    element("div", { class: "card" }, hostTable(host), hostFacts(host), healthProblems(host), powerFailure(host),
+      sessionHelperNote(host))
   ];
 }
 

@@ -5,6 +5,7 @@ import { message } from "./assist.js";
 import { offer, offers } from "./dialog.js";
 import { bar, element, heading, remark, state, table } from "./dom.js";
 import { drain, open, removeHost } from "./drain.js";
+import { logonTime, runningState } from "./host-health.js";
 import { addMachine } from "./join.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
@@ -31,7 +32,8 @@ const COLUMNS = [
     cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.effectiveMaxSessions)}`]
   },
   { head: "CPU", order: "cpu", kind: "number", cell: cpu },
-  { head: "Memory", order: "memory", kind: "number", cell: memory }
+  { head: "Memory", order: "memory", kind: "number", cell: memory },
+  { head: "Logon time", kind: "number", cell: logonTime }
 ];
 
 export async function read(choice, site, before) {
@@ -114,9 +116,8 @@ function condition(host) {
   if (!isUp(host)) {
     return state("bad", `lost for ${span((now() - host.stateTime) / 1000)}`);
   }
-  const level = host.logonControl === "LOGON_CONTROL_ENABLED" ? "good" : "notice";
   return [
-    state(level, word("LogonControl", host.logonControl)),
+    ...runningState(host),
     host.load?.draining && state("notice", "drained by its agent check"),
     host.failedLogons > 0 && state("warning", `${many(host.failedLogons, "failed logon")}`)
   ].filter(Boolean);

@@ -24,6 +24,16 @@ export const WORDS = {
     "STATE_RESETTING": "resetting",
     "STATE_FAILED": "failed"
   },
+  "HealthProblem.Cause": {
+    "CAUSE_RDP_SERVER_DOWN": "RDP server not running",
+    "CAUSE_RDP_SERVER_UNRESPONSIVE": "RDP server not responding",
+    "CAUSE_SESSION_MANAGER_DOWN": "session manager not running",
+    "CAUSE_SESSION_MANAGER_UNRESPONSIVE": "session manager not responding",
+    "CAUSE_DISK": "disk problem",
+    "CAUSE_PROGRAM": "health program fails",
+    "CAUSE_UNREACHABLE": "unreachable",
+    "CAUSE_LOGONS_FAILING": "logons fail"
+  },
   "Power.Cause": {
     "CAUSE_UNSPECIFIED": "",
     "CAUSE_EXTERNAL": "",
@@ -75,7 +85,9 @@ export const WORDS = {
     "VERDICT_FULL": "full",
     "VERDICT_LOGONS_PENDING": "busy with other logons",
     "VERDICT_USER_LIMIT": "at the user's limit in the pool",
-    "VERDICT_DEMOTED": "deprioritized after failed logons",
+    "VERDICT_DEMOTED": "last resort: unhealthy or recovering",
+    "VERDICT_UNHEALTHY": "unhealthy",
+    "VERDICT_FAILED_FOR_USER": "this user’s logon failed there",
     "VERDICT_AWAITED": "reserved for users in the queue",
     "VERDICT_BOUND": "assigned to another user or device",
     "VERDICT_OCCUPIED": "in use by another user",
@@ -149,6 +161,7 @@ export const WORDS = {
     "MEASURE_SEATS": "Seats in use (%)",
     "MEASURE_SESSIONS": "Sessions",
     "MEASURE_LOST_HOSTS": "Lost hosts",
+    "MEASURE_UNHEALTHY_HOSTS": "Unhealthy hosts",
     "MEASURE_FAILED_HOSTS": "Hosts that failed to start or stop",
     "MEASURE_STOPPED_SCHEDULES": "Abandoned schedules",
     "MEASURE_DOWN_GATEWAYS": "Gateways down",

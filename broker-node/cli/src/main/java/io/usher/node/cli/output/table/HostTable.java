@@ -14,9 +14,9 @@ import io.usher.proto.v1.Load;
 import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Power;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Hosts in tables. */
 public final class HostTable {
@@ -24,45 +24,44 @@ public final class HostTable {
 
     /** Returns the layout, with ages relative to {@code now}. */
     public static TableLayout<Host> at(Instant now) {
-        return new TableLayout<>(
-                Host::getName,
-                List.of(
-                        Column.of("NAME", host -> Wording.id(host.getName())),
-                        Column.of("POOL", host -> Wording.id(host.getPool())),
-                        Column.toned("STATE", HostTable::state),
-                        Column.of("SINCE", host -> Wording.age(since(host), now)),
-                        Column.toned("LOGON", HostTable::logon),
-                        Column.of("SESSIONS", HostTable::sessions),
-                        Column.of("CPU", host -> cpu(load(host))),
-                        Column.of("MEMORY", host -> memory(load(host))),
-                        Column.wide("PROCESSORS", host -> processors(host.getLoad())),
-                        Column.wide("MEMORY-TOTAL", HostTable::memoryTotal),
-                        Column.wide("CUSTOM", host -> custom(host.getLoad())),
-                        Column.wide("ENDPOINT", Host::getEndpoint),
-                        Column.wide("PENDING", host -> counted(host, host.getPendingCount())),
-                        Column.wide("IN-FLIGHT", host -> counted(host, host.getInFlightCount())),
-                        Column.wide("FAILED-LOGONS", host -> Integer.toString(host.getFailedLogons())),
-                        Column.wide("LOGON-TIME", HealthText::logonTime),
-                        Column.wide("OWN-WEIGHT", host -> host.getWeight() == 0 ? "" : "" + host.getWeight()),
-                        Column.wide("OWN-MAX", host -> host.getMaxSessions() == 0 ? "" : "" + host.getMaxSessions()),
-                        Column.wide("OWN-PENDING-LIMIT", HostTable::pendingLimit),
-                        Column.wide("INCARNATION", Host::getIncarnation),
-                        Column.wide("LABELS", host -> LabelText.of(host.getLabelsList())),
-                        Column.wide("ROUTES", host -> RouteText.of(host.getRoutesList())),
-                        Column.wide(
-                                "LINGER", host -> Wording.timeout(host.hasLingerTimeout(), host.getLingerTimeout())),
-                        Column.wide(
-                                "DISCONNECTED",
-                                host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
-                        Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
-                        Column.wide("MACHINE", Host::getMachine),
-                        Column.wide(
-                                "POWER-CAUSE",
-                                host -> Wording.word(host.getPower().getCause())),
-                        Column.wide(
-                                "POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
-                        Column.wide("ETAG", Host::getEtag),
-                        Column.wide("DESCRIPTION", Host::getDescription)));
+        Stream<Column<Host>> narrow = Stream.of(
+                Column.of("NAME", host -> Wording.id(host.getName())),
+                Column.of("POOL", host -> Wording.id(host.getPool())),
+                Column.toned("STATE", HostTable::state),
+                Column.of("SINCE", host -> Wording.age(since(host), now)),
+                Column.toned("LOGON", HostTable::logon),
+                Column.of("SESSIONS", HostTable::sessions),
+                Column.of("CPU", host -> cpu(load(host))),
+                Column.of("MEMORY", host -> memory(load(host))));
+        return new TableLayout<>(Host::getName, Stream.concat(narrow, wide()).toList());
+    }
+
+    private static Stream<Column<Host>> wide() {
+        return Stream.of(
+                Column.wide("PROCESSORS", host -> processors(host.getLoad())),
+                Column.wide("MEMORY-TOTAL", HostTable::memoryTotal),
+                Column.wide("CUSTOM", host -> custom(host.getLoad())),
+                Column.wide("ENDPOINT", Host::getEndpoint),
+                Column.wide("PENDING", host -> counted(host, host.getPendingCount())),
+                Column.wide("IN-FLIGHT", host -> counted(host, host.getInFlightCount())),
+                Column.wide("FAILED-LOGONS", host -> Integer.toString(host.getFailedLogons())),
+                Column.wide("LOGON-TIME", HealthText::logonTime),
+                Column.wide("OWN-WEIGHT", host -> host.getWeight() == 0 ? "" : "" + host.getWeight()),
+                Column.wide("OWN-MAX", host -> host.getMaxSessions() == 0 ? "" : "" + host.getMaxSessions()),
+                Column.wide("OWN-PENDING-LIMIT", HostTable::pendingLimit),
+                Column.wide("INCARNATION", Host::getIncarnation),
+                Column.wide("LABELS", host -> LabelText.of(host.getLabelsList())),
+                Column.wide("ROUTES", host -> RouteText.of(host.getRoutesList())),
+                Column.wide("LINGER", host -> Wording.timeout(host.hasLingerTimeout(), host.getLingerTimeout())),
+                Column.wide(
+                        "DISCONNECTED",
+                        host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
+                Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
+                Column.wide("MACHINE", Host::getMachine),
+                Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
+                Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
+                Column.wide("ETAG", Host::getEtag),
+                Column.wide("DESCRIPTION", Host::getDescription));
     }
 
     private static String pendingLimit(Host host) {
