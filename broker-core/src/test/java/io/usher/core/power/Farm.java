@@ -24,12 +24,14 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerState;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.StateImageBuilder;
 import io.usher.core.transcript.StepText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -142,6 +144,19 @@ final class Farm {
 
     Reply click(String user, String resource) {
         return tell("AssignSession user=" + user + " resource=" + resource + " mayWait=1800s");
+    }
+
+    /** Returns the hosts that so many new users get, one after the other. */
+    List<String> logOn(int users, String resource) {
+        List<String> hosts = new ArrayList<>();
+        while (hosts.size() < users) {
+            String user = "user" + index;
+            click(user, resource);
+            settle().arrive();
+            List<Session> sessions = view().sessionsOf(new UserName(user));
+            hosts.add(sessions.isEmpty() ? "none" : sessions.get(0).host().value());
+        }
+        return hosts;
     }
 
     /** Lets every user with a ticket in. */

@@ -10,6 +10,10 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
+import io.usher.core.model.health.HealthCause;
+import io.usher.core.model.health.HealthProblem;
+import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
@@ -43,6 +47,7 @@ final class Guest {
     private boolean isShuttingDown;
     private Optional<UserName> filesOf = Optional.of(new UserName("installer"));
     private int boots;
+    private List<HealthProblem> problems = List.of();
     private int logins;
     private int memoryPercent = 30;
     private long epoch;
@@ -97,8 +102,9 @@ final class Guest {
             sessions.keySet()
                     .removeIf(session -> !isLive(session)
                             || farm.view().session(session).orElseThrow().isLoggingOff());
-            farm.apply(new ReportInventory(
-                    id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of()));
+            ReportInventory inventory = new ReportInventory(
+                    id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of());
+            farm.apply(isBroken() ? inventory.with(new HealthReport(problems, List.of())) : inventory);
             reportLoad();
         }
     }
@@ -116,6 +122,25 @@ final class Guest {
                 1,
                 false,
                 logins))));
+    }
+
+    /** The fault survives restarts and resets. */
+    void breakDown(HealthCause cause) {
+        problems = List.of(new HealthProblem(cause, ""));
+    }
+
+    void repair() {
+        problems = List.of();
+    }
+
+    boolean isBroken() {
+        return !problems.isEmpty();
+    }
+
+    /** Whether it has a login that the brokers cannot know to be current. */
+    boolean hasUnseenLogin() {
+        Host host = farm.host(id.value());
+        return logins > 0 && (!host.isUp() || host.status().load().logins() == 0);
     }
 
     void useMemory(int percent) {

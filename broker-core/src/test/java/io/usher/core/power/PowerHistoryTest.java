@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.MarkHostOff;
+import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.power.PowerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -22,13 +25,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random histories of users, administrators, machines that crash or fall silent, and several primaries whose driver
- * calls overlap and arrive late. The machines themselves judge: see {@link Guest}.
+ * calls overlap and arrive late. The machines themselves judge: see {@link Guest}. {@link Recovery} checks what follows
+ * once the faults end.
  *
  * <p>{@code -Dusher.seed=N} runs one history, {@code -Dusher.histories=N} more.
  */
 class PowerHistoryTest {
 
-    private static final int HISTORIES = Integer.getInteger("usher.histories", 60);
+    private static final int HISTORIES =
+            System.getProperty("usher.seed") == null ? Integer.getInteger("usher.histories", 60) : 1;
     private static final int STEPS = 3_000;
     private static final List<String> POOLS = List.of("clean", "own", "shared");
 
@@ -41,7 +46,15 @@ class PowerHistoryTest {
                 power -> power.withPermit(power.permit().map(permit -> new PowerPermit(permit.expires(), false)))),
         FAILED_STOP_REOPENS_THE_HOST(Guest.UNDER_A_USER, power -> power.withStopRequested(false)),
         FAILED_RESET_COUNTS_AS_DONE(
-                Guest.USED_BEFORE, power -> power.state() == PowerState.FAILED ? power.with(MachineUse.CLEAN) : power);
+                Guest.USED_BEFORE, power -> power.state() == PowerState.FAILED ? power.with(MachineUse.CLEAN) : power),
+        FAILED_START_IS_NEVER_REPEATED(
+                Recovery.STILL_WAITING,
+                power -> power.hasFailed(PowerAction.START) && power.state() == PowerState.STARTING
+                        ? power.withStarted(true)
+                        : power),
+        MACHINE_STARTED_OUTSIDE_IS_NEVER_STOPPED(
+                Recovery.STILL_RUNNING,
+                power -> power.cause() == PowerCause.EXTERNAL ? power.withIdleSince(Optional.empty()) : power);
 
         private final String failure;
 
@@ -56,28 +69,45 @@ class PowerHistoryTest {
 
     @Test
     void noMachineIsSwitchedOffUnderAUserAndNoUsedOneIsOffered() {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
-        int count = System.getProperty("usher.seed") == null ? HISTORIES : 1;
-        System.out.println("Power histories from seed " + first + "; to run again: -Dusher.seed=" + first);
-        List<Guest> guests = LongStream.range(0, count)
-                .mapToObj(offset -> new World(first + offset, PlantedBug.NONE).run())
+        List<Guest> guests = seeds().mapToObj(seed -> new World(seed, PlantedBug.NONE).run(STEPS))
                 .flatMap(farm -> farm.guests().stream())
                 .toList();
 
         assertThat(guests.stream().mapToInt(Guest::arrivals).sum())
                 .as("arrivals")
-                .isGreaterThan(5 * count);
+                .isGreaterThan(5 * HISTORIES);
         assertThat(guests.stream().mapToInt(guest -> guest.boots() - 1).sum())
                 .as("starts")
-                .isGreaterThan(5 * count);
+                .isGreaterThan(5 * HISTORIES);
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_NONE,
+            names = {"NONE", ".*_NEVER_.*"})
     void aPlantedBugBreaksThem(PlantedBug bug) {
-        assertThatThrownBy(() -> LongStream.range(0, 2_000).forEach(seed -> new World(seed, bug).run()))
+        assertThatThrownBy(() -> LongStream.range(0, 2_000).forEach(seed -> new World(seed, bug).run(STEPS)))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(bug.failure);
+    }
+
+    @Test
+    void onceFaultsEndUsersGetHealthyHostsAndUnneededMachinesStop() {
+        seeds().forEach(seed -> new World(seed, PlantedBug.NONE).runAndRecover());
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*_NEVER_.*")
+    void aPlantedBugPreventsThat(PlantedBug bug) {
+        assertThatThrownBy(() -> LongStream.range(0, 2_000).forEach(seed -> new World(seed, bug).runAndRecover()))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(bug.failure);
+    }
+
+    private static LongStream seeds() {
+        long first = Long.getLong("usher.seed", new Random().nextLong());
+        System.out.println("Power histories from seed " + first + "; to run again: -Dusher.seed=" + first);
+        return LongStream.range(0, HISTORIES).map(offset -> first + offset);
     }
 
     private static final class World {
@@ -99,18 +129,32 @@ class PowerHistoryTest {
                     .pool("shared", 2, "maxSessions=2 power={" + power + "}");
         }
 
-        Farm run() {
-            for (int step = 0; step < STEPS; step++) {
+        /** Only the state at the end matters, so the history is short. */
+        void runAndRecover() {
+            run(random.nextInt(STEPS / 3));
+            try {
+                new Recovery(farm, this::plantBug).check(random.nextBoolean());
+            } catch (AssertionError e) {
+                throw new AssertionError("-Dusher.seed=" + seed + ": " + e.getMessage(), e);
+            }
+        }
+
+        Farm run(int steps) {
+            for (int step = 0; step < steps; step++) {
                 try {
                     step(any(farm.guests()));
                 } catch (AssertionError e) {
                     throw new AssertionError("-Dusher.seed=" + seed + ", step " + step + ": " + e.getMessage(), e);
                 }
-                if (bug != PlantedBug.NONE) {
-                    farm.tamper(bug.change);
-                }
+                plantBug();
             }
             return farm;
+        }
+
+        private void plantBug() {
+            if (bug != PlantedBug.NONE) {
+                farm.tamper(bug.change);
+            }
         }
 
         private void step(Guest guest) {
@@ -149,8 +193,9 @@ class PowerHistoryTest {
                             + (random.nextInt(6) == 0 ? "DRAIN" : "ENABLED"));
                 default -> {
                     PowerAction action = any(List.of(PowerAction.values()));
-                    // With a start, an administrator vouches that the guest is not shutting down.
-                    if (action != PowerAction.START || !guest.isShuttingDown()) {
+                    // With a start, an administrator vouches that the guest is not shutting down, and with the stop of
+                    // a silent host that nobody uses it.
+                    if (action == PowerAction.START ? !guest.isShuttingDown() : !guest.hasUnseenLogin()) {
                         farm.apply(new ControlHostPower(guest.id, action));
                     }
                 }
@@ -158,11 +203,19 @@ class PowerHistoryTest {
         }
 
         private void troubles(Guest guest) {
-            switch (random.nextInt(24)) {
+            switch (random.nextInt(26)) {
                 case 0 -> guest.crash();
                 case 1 -> guest.powerOn();
                 case 2, 3 -> guest.fallSilent();
                 case 4 -> guest.register();
+                case 12 -> guest.breakDown(random.nextBoolean() ? HealthCause.RDP_SERVER_DOWN : HealthCause.DISK);
+                case 13, 14, 15 -> guest.repair();
+                case 16 -> guest.useMemory(random.nextBoolean() ? 99 : 30);
+                case 17 -> {
+                    if (guest.isRunning() && farm.host(guest.id.value()).isReady()) {
+                        guest.logInBySsh();
+                    }
+                }
                 case 5, 6, 7 -> guest.finishShutdown();
                 case 8, 9 -> {
                     if (!guest.isRunning()) {

@@ -18,6 +18,7 @@ import io.usher.core.command.ReportPower;
 import io.usher.core.forecast.AwaitedMachine;
 import io.usher.core.forecast.ConditionNow;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.LogonControl;
@@ -27,6 +28,7 @@ import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerPermit;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import java.time.Duration;
@@ -35,6 +37,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How pools scale and hosts wake, and what users of other brokers complain about. */
 class PowerTest {
@@ -270,6 +274,34 @@ class PowerTest {
         farm.accept("SetLogTime time=7200s");
 
         assertThat(farm.power("p1").permit().map(PowerPermit::expires)).contains(new LogTime(7_260_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1970-01-02, ON", "5, 1970-01-01, OFF", "4, 1970-01-02, OFF", "4, 1970-01-01, ON"})
+    void fromLevelFiveANightShiftObeysTheHolidayOfItsFirstDay(int level, String holiday, PowerState onFridayAtThree) {
+        Farm site = new Farm(new FeatureLevel(level))
+                .pool(
+                        "p",
+                        1,
+                        "power={autoscale=true stopDelay=0s holidays=[" + holiday + "]"
+                                + " minimums=[{window=\"thu 22:00-06:00\" hosts=1}]}");
+
+        assertThat(site.after(ofHours(27)).settle().states()).containsExactly(onFridayAtThree);
+    }
+
+    @Test
+    void aLoginBySshHoldsEveryStopAndReset() {
+        farm.pool("p", 1, SCALING).pool("q", 1, "power={autoscale=true resetAfterLogOff=true}");
+        farm.guests().forEach(Guest::logInBySsh);
+
+        assertThat(farm.after(ofHours(1)).settle().states()).containsOnly(ON);
+        assertThat(farm.tell("ControlHostPower host=p1 action=STOP"))
+                .isInstanceOf(Refusal.class)
+                .asString()
+                .contains("SSH");
+
+        farm.guests().forEach(Guest::logOffAll);
+        assertThat(farm.settle().states()).containsOnly(OFF);
     }
 
     private Host awaited() {

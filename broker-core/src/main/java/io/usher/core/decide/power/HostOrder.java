@@ -48,6 +48,7 @@ final class HostOrder {
             return Comparator.comparing(Host::isLost).thenComparing(host -> host.powerState() == PowerState.FAILED);
         }
         return Comparator.comparingLong(HostOrder::failedAtMillis)
+                .thenComparing(HostOrder::isSuspect)
                 .thenComparing(Host::isLost)
                 .thenComparing(host -> drivers.isFailing(host, now))
                 .thenComparingInt(host -> rank(host, labelSets))
@@ -56,11 +57,16 @@ final class HostOrder {
 
     /** Among equals the last by name, since placement prefers the first. */
     Comparator<Host> toStop() {
-        return Comparator.comparing(
-                        (Host host) -> !LoadCeiling.isSustained(host.status().load(), now))
+        return Comparator.comparing((Host host) -> !isSuspect(host)
+                        && !LoadCeiling.isSustained(host.status().load(), now))
                 .thenComparing(host -> PowerChanges.power(host).idleSince().orElse(now))
                 .thenComparingInt(host -> -rank(host))
                 .thenComparing(Host::id, Comparator.reverseOrder());
+    }
+
+    /** Whether it was unhealthy when it last ran, or no logon has succeeded since its ejection. */
+    static boolean isSuspect(Host host) {
+        return !host.isHealthy() || host.health().logons().ejections() > 0;
     }
 
     /** Negative unless its latest start has failed. */

@@ -4,6 +4,7 @@ import io.usher.core.decide.assignment.Demand;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.health.PoolHealth;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
@@ -43,6 +44,7 @@ final class PoolPlan {
     private final PowerPolicy policy;
     private final PoolRules rules;
     private final HostOrder order;
+    private final boolean failsOpen;
     private final SortedMap<HostId, Host> hosts = new TreeMap<>();
     /** Seats of running and starting hosts that no user has or waits for; without the hosts that have none. */
     private final SortedMap<HostId, Long> free = new TreeMap<>();
@@ -51,6 +53,7 @@ final class PoolPlan {
 
     private final SortedSet<HostId> awaited = new TreeSet<>();
     private final SortedMap<UserName, HostId> seated;
+    private boolean hasDemand;
 
     PoolPlan(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
         this.view = view;
@@ -58,6 +61,7 @@ final class PoolPlan {
         this.now = now;
         settings = pool.settings();
         policy = settings.powerPolicy();
+        failsOpen = view.failsOpen(pool);
         seated = new TreeMap<>(Comparator.comparing(view.names()::user));
         rules = new PoolRules(view, changes, drivers, now, pool);
         order = new HostOrder(view, drivers, now, pool.id());
@@ -83,6 +87,7 @@ final class PoolPlan {
 
     /** Reserves a seat on a host that runs or is starting. */
     Optional<HostId> seat(Demand demand) {
+        hasDemand = true;
         HostId shared = seated.get(demand.user());
         if (shared != null && settings.sessions().oneSessionPerUser()) {
             return Optional.of(shared);
@@ -142,9 +147,10 @@ final class PoolPlan {
         if (policy.autoscale()) {
             minimum = Math.max(
                     Math.max(minimum, policy.minHosts()), policy.timetable().minimumAt(localTime, view.featureLevel()));
-            // A saturated host still takes users if no other does, so no queue would ask for a start.
-            spareSeats = Math.max(policy.spareSeats(), hosts.values().stream().anyMatch(rules::isSaturated) ? 1 : 0);
-            scaleUp(minimum, spareSeats);
+            spareSeats = Math.max(policy.spareSeats(), needsRelief() ? 1 : 0);
+            if (!hasCommonFault() || needsRelief()) {
+                scaleUp(minimum, spareSeats);
+            }
         }
         SortedSet<HostId> idle = idle(minimum, spareSeats);
         updateMachines(host -> idle.contains(host.id()) ? waitedOrStopped(host) : needed(host));
@@ -154,6 +160,22 @@ final class PoolPlan {
             SortedSet<HostId> surplus = policy.autoscale() ? surplus(minimum, spareSeats) : new TreeSet<>();
             updateMachines(host -> host.with(PowerChanges.power(host).withSurplus(surplus.contains(host.id()))));
         }
+    }
+
+    /** Whether users land on saturated or unhealthy hosts as a last resort, so that no queue asks for a start. */
+    private boolean needsRelief() {
+        return hosts.values().stream()
+                .anyMatch(host -> rules.isSaturated(host) || (failsOpen && isUnhealthy(host) && taken(host) > 0));
+    }
+
+    /** A dead file server must not start every machine in turn while no user needs one. */
+    private boolean hasCommonFault() {
+        return hosts.values().stream().noneMatch(Host::isOpen)
+                && hosts.values().stream().filter(PoolPlan::isUnhealthy).count() >= PoolHealth.COMMON_CAUSE;
+    }
+
+    private static boolean isUnhealthy(Host host) {
+        return PoolRules.isEnabled(host) && host.isReady() && !host.isHealthy();
     }
 
     private void updateMachines(UnaryOperator<Host> change) {
@@ -181,7 +203,8 @@ final class PoolPlan {
     private SortedSet<HostId> surplus(int minimum, int spareSeats) {
         List<Host> open = hosts.values().stream()
                 .filter(Host::isOpen)
-                .sorted(Comparator.comparing((Host host) -> !rules.runsAnyway(host))
+                .sorted(Comparator.comparing(HostOrder::isSuspect)
+                        .thenComparing(host -> !rules.runsAnyway(host))
                         .thenComparingLong(host -> -taken(host))
                         .thenComparing(host ->
                                 host.power().flatMap(HostPower::idleSince).isPresent()))
@@ -218,6 +241,12 @@ final class PoolPlan {
                 idle.add(host.id());
                 spare -= free(host);
             }
+        }
+        // While the pool is short of hosts, an unhealthy one would only be started again; running, it can recover.
+        if (!hasDemand && open.size() >= minimum && spare >= spareSeats) {
+            hosts.values().stream()
+                    .filter(host -> isUnhealthy(host) && rules.mayStop(host) && !awaited.contains(host.id()))
+                    .forEach(host -> idle.add(host.id()));
         }
         return idle;
     }

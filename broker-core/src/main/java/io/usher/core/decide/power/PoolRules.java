@@ -122,6 +122,7 @@ final class PoolRules {
                 && mayScaleDown(host)
                 && power.state() == PowerState.FAILED
                 && power.cause() != PowerCause.ADMINISTRATOR
+                && areLoginsKnown(host)
                 && power.failure().orElseThrow().reason().startsWith(PowerFailure.NOT_REGISTERED)
                 && !power.since()
                         .plus(policy.startTimeout())
@@ -158,8 +159,8 @@ final class PoolRules {
     }
 
     private boolean mayTakeDown(Host host, PowerAction action) {
-        // The logins of a host that has just registered are unknown until its first load report.
-        boolean isUnknown = isRevised && host.isUp() && host.status().load().equals(Load.NONE);
+
+        boolean isUnknown = isRevised && host.isUp() && !areLoginsKnown(host);
         boolean isInBatch = batches.stream().anyMatch(batch -> batch.hosts().contains(host.id()));
         return isEnabled(host)
                 && changes.isEmpty(host)
@@ -167,6 +168,11 @@ final class PoolRules {
                 && !(isInBatch && action == PowerAction.STOP)
                 && (policy.stopAgentless() || !PowerChanges.isAgentless(host))
                 && !isPaused(host, action);
+    }
+
+    /** They come with the first load report after a registration. */
+    private static boolean areLoginsKnown(Host host) {
+        return !host.status().load().equals(Load.NONE);
     }
 
     /** A long pause would outlast the patience of waiting users, and the outage of a hypervisor. */

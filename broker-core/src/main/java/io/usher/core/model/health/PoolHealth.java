@@ -17,7 +17,7 @@ public record PoolHealth(int healthy, int unhealthy, int startable) {
     public static final PoolHealth NONE = new PoolHealth(0, 0, 0);
 
     /** With this many unhealthy hosts, one more machine would most likely be unhealthy too. */
-    private static final int COMMON_CAUSE = 3;
+    public static final int COMMON_CAUSE = 3;
 
     /** The share of one host. */
     public static PoolHealth of(Host host) {
