@@ -6,13 +6,15 @@ import java.util.List;
 final class LibvirtDriver implements PowerDriver {
 
     private static final String SHUT_OFF = "shut off";
+    private static final String CRASHED = "crashed";
 
     private final DriverProgram virsh;
     private final String snapshot;
 
     /**
      * @param virsh the program with its connection options
-     * @param snapshot name of the snapshot that a reset reverts to
+     * @param snapshot name of the snapshot that a reset reverts to; for a domain without snapshots, the suffix of its
+     *     base images
      */
     LibvirtDriver(List<String> virsh, String snapshot) {
         this.virsh = new DriverProgram(virsh);
@@ -27,22 +29,53 @@ final class LibvirtDriver implements PowerDriver {
     /** virsh fails if a domain is in the requested state already, so each change begins with a look. */
     @Override
     public void start(DriverCall call) throws DriverException, InterruptedException {
-        if (state(call) == State.OFF) {
+        if (!wake(call)) {
             run("start", call);
         }
     }
 
     @Override
     public void stop(DriverCall call) throws DriverException, InterruptedException {
-        if (state(call) == State.ON) {
+        if (wake(call)) {
             run("shutdown", call);
         }
     }
 
+    /** A guest that is paused or asleep serves no user, and ignores the power button. Returns whether it runs now. */
+    private boolean wake(DriverCall call) throws DriverException, InterruptedException {
+        String state = run("domstate", call);
+        switch (state) {
+            case "paused" -> run("resume", call);
+            case "pmsuspended" -> run("dompmwakeup", call);
+            case CRASHED -> run("destroy", call);
+            default -> {}
+        }
+        return !state.equals(SHUT_OFF) && !state.equals(CRASHED);
+    }
+
     @Override
     public void reset(DriverCall call) throws DriverException, InterruptedException {
-        virsh.run(call, "snapshot-revert", "--domain", domain(call), "--snapshotname", snapshot, "--force");
-        // The snapshot of a running domain is restored as running.
+        if (virsh.run(call, "snapshot-list", "--domain", domain(call), "--name").isEmpty()) {
+            List<LibvirtOverlay> overlays = LibvirtOverlay.ofDomain(virsh, call, snapshot);
+            discardMemory(call);
+            for (LibvirtOverlay overlay : overlays) {
+                overlay.recreate(virsh, call);
+            }
+        } else {
+            discardMemory(call);
+            virsh.run(call, "snapshot-revert", "--domain", domain(call), "--snapshotname", snapshot, "--force");
+            // The snapshot of a running domain is restored as running.
+            destroy(call);
+        }
+    }
+
+    /** The next start would restore a managed save, and with it the previous user's memory. */
+    private void discardMemory(DriverCall call) throws DriverException, InterruptedException {
+        destroy(call);
+        run("managedsave-remove", call);
+    }
+
+    private void destroy(DriverCall call) throws DriverException, InterruptedException {
         if (state(call) == State.ON) {
             run("destroy", call);
         }

@@ -22,7 +22,7 @@ public interface PowerDriver {
 
     State state(DriverCall call) throws DriverException, InterruptedException;
 
-    /** Switches the machine on. */
+    /** Switches the machine on, or wakes it. */
     void start(DriverCall call) throws DriverException, InterruptedException;
 
     /** Asks the machine to shut down. A guest that is still booting may miss the request. */

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out one {@link PowerTask} in steps, each of which takes at most the driver's timeout, and reports the result.
- * A stop or a reset is called only under a permit from the log, and is done only when the driver says that the machine
- * is off. Steps run one at a time, on any thread.
+ * Carries out one {@link PowerTask} in steps, each of which takes at most twice the driver's timeout, and reports the
+ * result. A stop or a reset is called only under a permit from the log, and is done only when the driver says that the
+ * machine is off. Steps run one at a time, on any thread.
  */
 final class PowerJob {
 
@@ -55,6 +55,7 @@ final class PowerJob {
     private Optional<Long> firstRequest = Optional.empty();
     private long lastRequest;
     private int errors;
+    private Optional<String> stopError = Optional.empty();
     private Optional<Command> report = Optional.empty();
 
     /** @param configured empty if this broker does not have the machine's driver */
@@ -115,8 +116,7 @@ final class PowerJob {
         try {
             Driver driver = driver();
             if (task.goal() == Goal.START) {
-                LOG.info("starting machine {} of host {}", task.machine(), task.host());
-                driver.calls().start(call(driver));
+                start(driver);
                 conclude(Optional.empty());
             } else if (driver.calls().canSwitchOff()) {
                 switchOff(driver);
@@ -136,6 +136,31 @@ final class PowerJob {
         }
     }
 
+    /** A hypervisor may refuse to start a machine that is starting already. */
+    private void start(Driver driver) throws DriverException, InterruptedException {
+        LOG.info("starting machine {} of host {}", task.machine(), task.host());
+        DriverCall call = call(driver);
+        try {
+            driver.calls().start(call);
+        } catch (DriverException e) {
+            if (driver.calls().state(call) != State.ON) {
+                throw e;
+            }
+            LOG.info("machine {} is on although the call failed: {}", task.machine(), e.getMessage());
+        }
+    }
+
+    /** A hypervisor may refuse or block while the machine shuts down, so only the state decides. */
+    private void stop(Driver driver, DriverCall call) throws InterruptedException {
+        LOG.info("stopping machine {} of host {}", task.machine(), task.host());
+        try {
+            driver.calls().stop(call);
+            stopError = Optional.empty();
+        } catch (DriverException e) {
+            stopError = Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
     private void switchOff(Driver driver) throws DriverException, InterruptedException {
         boolean isRequestDue =
                 firstRequest.isEmpty() || (task.goal() == Goal.STOP && hasPassed(REPEAT_STOP, lastRequest));
@@ -150,19 +175,21 @@ final class PowerJob {
         if (firstRequest.isEmpty()) {
             return;
         }
-        if (driver.calls().state(call) == State.OFF) {
+        State state = driver.calls().state(call(driver));
+        errors = 0;
+        if (state == State.OFF) {
             conclude(Optional.empty());
         } else if (task.goal() == Goal.RESET) {
             conclude(Optional.of("the machine is still on after its reset"));
         } else if (hasPassed(SHUTDOWN_LIMIT, firstRequest.get())) {
-            conclude(Optional.of("the machine is still on after " + SHUTDOWN_LIMIT.toMinutes() + " minutes"));
+            conclude(Optional.of("the machine is still on after " + SHUTDOWN_LIMIT.toMinutes() + " minutes"
+                    + stopError.map(error -> ": " + error).orElse("")));
         }
     }
 
     private void request(Driver driver, DriverCall call) throws DriverException, InterruptedException {
         if (task.goal() == Goal.STOP) {
-            LOG.info("stopping machine {} of host {}", task.machine(), task.host());
-            driver.calls().stop(call);
+            stop(driver, call);
         } else {
             LOG.info("resetting machine {} of host {}", task.machine(), task.host());
             driver.calls().reset(call);

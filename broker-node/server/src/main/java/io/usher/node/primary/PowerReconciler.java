@@ -40,7 +40,7 @@ final class PowerReconciler {
     /**
      * A driver and its limits.
      *
-     * @param timeout of each step
+     * @param timeout of each call
      * @param concurrency maximum number of steps at a time
      */
     record Driver(PowerDriver calls, Duration timeout, int concurrency) {

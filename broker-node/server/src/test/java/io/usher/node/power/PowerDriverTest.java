@@ -31,7 +31,12 @@ class PowerDriverTest {
             case "$1 $(cat state)" in
               domstate*) cat state; echo ;;
               "start shut off" | snapshot-revert*) echo running >state ;;
-              "shutdown running" | "destroy running") echo shut off >state ;;
+              "resume paused" | "dompmwakeup pmsuspended") echo running >state ;;
+              "shutdown running" | "destroy running" | "destroy crashed") echo shut off >state ;;
+              snapshot-list*) [ -e disks ] || echo gold ;;
+              domblklist*) cat disks ;;
+              vol-pool*) [ -e "./$3" ] && echo images ;;
+              "managedsave-remove shut off" | "vol-delete shut off" | "vol-create-as shut off") ;;
               *) exit 1 ;;
             esac
             """;
@@ -131,13 +136,57 @@ class PowerDriverTest {
         driver.reset(call("vm1"));
 
         assertThat(driver.state(call("vm1"))).isEqualTo(State.OFF);
-        assertThat(Files.readAllLines(directory.resolve("calls")))
-                .filteredOn(line -> !line.startsWith("domstate"))
+        assertThat(changes())
                 .containsExactly(
                         "start --domain vm1",
                         "shutdown --domain vm1",
+                        "managedsave-remove --domain vm1",
                         "snapshot-revert --domain vm1 --snapshotname gold --force",
                         "destroy --domain vm1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paused", "pmsuspended", "crashed"})
+    void libvirtStartsAndStopsAGuestThatIsNeitherRunningNorOff(String state) throws Exception {
+        PowerDriver driver = new LibvirtDriver(program(VIRSH), "gold");
+        Path file = Files.writeString(directory.resolve("state"), state);
+        driver.start(call("vm1"));
+        assertThat(file).hasContent("running");
+
+        Files.writeString(file, state);
+        driver.stop(call("vm1"));
+        assertThat(file).hasContent("shut off");
+    }
+
+    @Test
+    void aDomainWithoutSnapshotsGetsFreshOverlaysOnlyIfEachDiskHasABase() throws Exception {
+        Files.writeString(directory.resolve("state"), "running");
+        Files.writeString(
+                directory.resolve("disks"), " file  disk   vda  /a\n file  cdrom  sda  -\n file  disk   vdb  /b c\n");
+        Files.createFile(directory.resolve("a.gold"));
+        PowerDriver driver = new LibvirtDriver(program(VIRSH), "gold");
+        assertThatThrownBy(() -> driver.reset(call("vm1"))).hasMessageContaining("no base image DISK.gold");
+        assertThat(changes()).isEmpty();
+
+        Files.createFile(directory.resolve("b c.gold"));
+        driver.reset(call("vm1"));
+
+        String create = "vol-create-as --pool=images --name=%1$s --capacity=0 --format=qcow2"
+                + " --backing-vol=/%1$s.gold --backing-vol-format=qcow2";
+        assertThat(changes())
+                .containsExactly(
+                        "destroy --domain vm1",
+                        "managedsave-remove --domain vm1",
+                        "vol-delete --pool images --vol /a",
+                        create.formatted("a"),
+                        "vol-delete --pool images --vol /b c",
+                        create.formatted("b c"));
+    }
+
+    private List<String> changes() throws IOException {
+        return Files.readAllLines(directory.resolve("calls")).stream()
+                .filter(line -> !line.matches("(domstate|snapshot-list|domblklist|vol-pool) .*"))
+                .toList();
     }
 
     @Test

@@ -231,7 +231,7 @@ class PowerReconcilerTest {
         kvm.behave(operation -> {
             throw new DriverException("locked");
         });
-        addAndOrder(PowerAction.STOP, "kvm", "h1");
+        addAndOrder(PowerAction.RESET, "kvm", "h1");
 
         for (int i = 0; i < 5; i++) {
             settleAfter(PowerJob.POLL);
@@ -239,6 +239,30 @@ class PowerReconcilerTest {
 
         assertThat(failure("h1")).isEqualTo("locked");
         assertThat(kvm.calls).hasSize(PowerJob.MAX_ERRORS);
+    }
+
+    @Test
+    void theObservedStateDecidesAndNotTheCall() {
+        kvm.behave(operation -> {
+            if (!operation.equals("state")) {
+                throw new DriverException("busy");
+            }
+            return true;
+        });
+        add("kvm", "booting");
+        lose("booting");
+        order(PowerAction.START, "booting");
+        addAndOrder(PowerAction.STOP, "kvm", "slow", "stuck");
+        for (int i = 0; i < PowerJob.MAX_ERRORS; i++) {
+            settleAfter(PowerJob.REPEAT_STOP);
+        }
+        kvm.off.add("slow");
+        settleAfter(PowerJob.POLL);
+
+        assertThat(state("slow")).isEqualTo(PowerState.OFF);
+        assertThat(state("booting")).isEqualTo(PowerState.STARTING);
+        settleAfter(PowerJob.SHUTDOWN_LIMIT);
+        assertThat(failure("stuck")).endsWith("after 5 minutes: busy");
     }
 
     @Test
