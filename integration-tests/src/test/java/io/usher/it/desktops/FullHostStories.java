@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A host whose xrdp accepts one session, of Xvnc. */
+/** Hosts that have no room: one whose processor is busy, and one whose xrdp accepts one session, of Xvnc. */
 @Stories
 @Tag("desktops")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -29,6 +29,41 @@ class FullHostStories {
     FullHostStories(HostLab lab) {
         this.lab = lab;
         this.site = lab.site();
+    }
+
+    /** By their names and their sessions alone, the users would get the other host each time. */
+    @Test
+    void usersAvoidTheBusyHostWithAndWithoutAutoPower() {
+        CpuLimit first = lab.limitCpu(lab.h1());
+        CpuLimit second = lab.limitCpu(lab.h2());
+        site.publish("any", "--kind=desktop");
+        site.change(
+                "pool update office --counters=sessions,cpu",
+                "pool update office --counters=sessions --method=resource-based --auto-power=false");
+
+        Assignment alice = assignWhileBusy(ALICE, first, lab.h1(), lab.h2());
+
+        site.run("pool update office --auto-power=true --method=depth-first");
+        site.open(ALICE, lab.h2(), alice);
+
+        Assignment next = assignWhileBusy(BOB, second, lab.h2(), lab.h1());
+        assertThat(next.getHost()).isEqualTo("hosts/h1");
+        assertThat(site.run("explain " + next.getSession())).contains("VERDICT_OVERLOADED");
+    }
+
+    private Assignment assignWhileBusy(LabUser user, CpuLimit limit, DesktopHost busy, DesktopHost idle) {
+        Runnable stop = limit.exhaust();
+        try {
+            site.awaitHost(idle, "is idle", host -> host.getLoad().getCpuPermille() < 300);
+            site.awaitHost(
+                    busy,
+                    "is busy",
+                    host -> host.getLoad().getProcessors() == 1
+                            && host.getLoad().getCpuPermille() >= 900);
+            return site.assign("--user=" + user.name() + " any");
+        } finally {
+            stop.run();
+        }
     }
 
     @Test

@@ -5,7 +5,10 @@ import io.usher.it.cluster.TestCluster;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +27,7 @@ final class HostLab implements Fixture {
     private final TrialSite site;
     private final DesktopHost h1;
     private final DesktopHost h2;
+    private final Map<DesktopHost, CpuLimit> cpuLimits = new HashMap<>();
     private final Supplier<AgentlessHosts> agentless = Suppliers.memoize(() -> AgentlessHosts.addTo(this));
 
     HostLab(Workspace workspace) {
@@ -34,10 +38,24 @@ final class HostLab implements Fixture {
         site.run("pool create office --counters=sessions");
         site.run("resource create desktop --pool=office --prefer-label=zone=east");
         site.run("resource create west --pool=office --prefer-label=zone=west");
-        h1 = site.join(machines.addHost("h1"), cluster.endpoints().subList(0, 1));
-        h2 = site.join(machines.addHost("h2"), cluster.endpoints());
+        h1 = site.join(addHost(workspace, "h1"), cluster.endpoints().subList(0, 1));
+        h2 = site.join(addHost(workspace, "h2"), cluster.endpoints());
         site.run("host update h1 --label=zone=east");
         site.run("host update h2 --label=zone=west");
+    }
+
+    private DesktopHost addHost(Workspace workspace, String name) {
+        DesktopHost host = machines.addHost(name);
+        cpuLimits.put(host, workspace.keep(new CpuLimit(host)));
+        return host;
+    }
+
+    /** Limits h1 or h2 for this story. */
+    CpuLimit limitCpu(DesktopHost host) {
+        CpuLimit limit = Objects.requireNonNull(cpuLimits.get(host));
+        limit.apply();
+        site.afterTest(limit::lift);
+        return limit;
     }
 
     TestCluster cluster() {
