@@ -83,8 +83,8 @@ final class Recovery {
     }
 
     /** A pool that fails open may send a user to a broken host. The logon fails there, and the user asks again. */
-private void keepWaiting(String user, PoolId pool) {
-farm.guests().stream().filter(Guest::isBroken).forEach(Guest::logOffAll);
+    private void keepWaiting(String user, PoolId pool) {
+        farm.guests().stream().filter(Guest::isBroken).forEach(Guest::logOffAll);
         if (farm.view().sessionsOf(new UserName(user)).stream()
                 .noneMatch(session -> session.state() == SessionState.ACTIVE)) {
             farm.click(user, pool.value());

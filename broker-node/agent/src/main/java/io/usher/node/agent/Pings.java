@@ -121,7 +121,8 @@ final class Pings {
                 .setMemoryUsedBytes(sample.memoryUsedBytes())
                 .setMemoryTotalBytes(sample.memoryTotalBytes())
                 .setProcessors(sample.processors())
-                .setDraining(sample.draining());
+                .setDraining(sample.draining())
+                .setLogins(sample.logins());
         sample.custom()
                 .forEach(reading -> message.addCustomCounters(CounterReading.newBuilder()
                         .setCounter(reading.counter())

@@ -8,6 +8,7 @@ import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.session.Session;
@@ -59,6 +60,19 @@ class LoadReporterTest {
         assertThat(hosts)
                 .extracting(host -> site.host(host.id().value()).status().load().cpuPermille())
                 .doesNotContain(0);
+    }
+
+    @Test
+    void reportsALoginAtOnceIfTheFeatureLevelAllows() {
+        Host host = site.register("h1");
+        HostPing ping = new HostPing(host.id(), host.incarnation(), 0, 0, 0, 0, List.of(), false, 1, false);
+        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
+        report(ping);
+        assertThat(loads(0)).extracting(HostLoad::logins).containsExactly(0);
+
+        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_POWER));
+        report(ping);
+        assertThat(site.host("h1").status().load().logins()).isOne();
     }
 
     @Test

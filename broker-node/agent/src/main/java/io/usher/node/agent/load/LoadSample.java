@@ -12,6 +12,7 @@ import java.util.List;
  * @param processors of the host, at least 1
  * @param custom counters that the administrator has defined
  * @param draining whether the host asks for no new sessions
+ * @param logins user sessions that systemd-logind knows
  */
 public record LoadSample(
         int cpuPermille,
@@ -19,7 +20,8 @@ public record LoadSample(
         long memoryTotalBytes,
         int processors,
         List<CounterReading> custom,
-        boolean draining) {
+        boolean draining,
+        int logins) {
     public LoadSample {
         custom = List.copyOf(custom);
         if (cpuPermille < 0 || cpuPermille > 1000) {
@@ -36,10 +38,14 @@ public record LoadSample(
 
     /** A sample without counters of the administrator. */
     public LoadSample(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, int processors) {
-        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, List.of(), false);
+        this(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, List.of(), false, 0);
     }
 
     LoadSample with(List<CounterReading> readings) {
-        return new LoadSample(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, readings, draining);
+        return new LoadSample(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, readings, draining, logins);
+    }
+
+    LoadSample withLogins(int count) {
+        return new LoadSample(cpuPermille, memoryUsedBytes, memoryTotalBytes, processors, custom, draining, count);
     }
 }

@@ -14,6 +14,7 @@ import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
+import io.usher.node.agent.load.LoginCounter;
 import io.usher.node.agent.load.ProgramCounters;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.logon.SessionHostCertificate;
@@ -103,7 +104,7 @@ public final class AgentProcess implements AutoCloseable {
      */
     public static AgentProcess start(AgentConfig config) throws IOException {
         BootClock clock = new KernelBootClock();
-        LoadSource load = load(config);
+        LoadSource load = load(config, clock);
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
@@ -226,8 +227,8 @@ public final class AgentProcess implements AutoCloseable {
         return BrokerSecurity.of(config.tls(), config.site());
     }
 
-    private static LoadSource load(AgentConfig config) throws IOException {
-        LoadSource kernel = new KernelLoadSource();
+    private static LoadSource load(AgentConfig config, BootClock clock) throws IOException {
+        LoadSource kernel = LoginCounter.start(new KernelLoadSource(), new LogindSessionSource(clock));
         return config.counters()
                 .<LoadSource>map(own ->
                         ProgramCounters.start(own.program(), own.interval()).besides(kernel))

@@ -6,6 +6,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.AutoscaleOptions;
 import io.usher.node.cli.option.ChangeCommand;
+import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.CounterOptions;
 import io.usher.node.cli.option.DedicationOptions;
@@ -19,6 +20,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.PoolTable;
+import io.usher.node.cli.power.PowerChecks;
 import io.usher.node.cli.power.PowerOptions;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.node.cli.verb.GetCommand;
@@ -33,6 +35,7 @@ import io.usher.proto.v1.OverLimitPolicy;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.ReconnectMatch;
+import io.usher.proto.v1.UpdatePoolRequest;
 import io.usher.proto.v1.UpdatePoolResponse;
 import java.time.Duration;
 import java.util.Optional;
@@ -211,6 +214,7 @@ public final class PoolCommand extends CommandGroup {
             CreatePoolResponse response = broker.call(
                     PoolServiceGrpc.getCreatePoolMethod(),
                     CreatePoolRequest.newBuilder().setPoolId(id).setPool(pool).build());
+            PowerChecks.warnIfIneffective(this, id, response.getPool());
             printer.one(response, response.getPool(), PoolTable.settings());
             printer.summary(ChangeVerb.CREATE, "pool " + id);
             return ExitCode.DONE;
@@ -268,11 +272,17 @@ public final class PoolCommand extends CommandGroup {
         @Mixin
         private PartialUpdate update;
 
+        @Mixin
+        private Confirmation confirmation;
+
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             Pool.Builder pool = Pool.newBuilder().setName(name);
-            UpdatePoolResponse response =
-                    update.send(broker, PoolServiceGrpc.getUpdatePoolMethod(), pool, settings.fill(pool));
+            UpdatePoolRequest request =
+                    update.request(PoolServiceGrpc.getUpdatePoolMethod(), pool, settings.fill(pool));
+            PowerChecks.confirmResets(this, confirmation, broker, request);
+            PowerChecks.warnIfIneffective(this, broker, request);
+            UpdatePoolResponse response = broker.call(PoolServiceGrpc.getUpdatePoolMethod(), request);
             printer.one(response, response.getPool(), PoolTable.settings());
             printer.summary(ChangeVerb.UPDATE, "pool " + Wording.id(name));
             return ExitCode.DONE;

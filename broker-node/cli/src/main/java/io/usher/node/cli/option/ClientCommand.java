@@ -98,7 +98,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     /** Prints a note on standard error. */
-    protected final void printNote(String text) {
+    public final void printNote(String text) {
         spec.commandLine().getErr().println(text);
         spec.commandLine().getErr().flush();
     }

@@ -57,4 +57,10 @@ public final class PowerText {
                         + Cell.of(failure.getReason()).text())
                 .filter(text -> host.getPower().hasFailure());
     }
+
+    /** What keeps the machine of a host without sessions running, as in " (2 logged in)"; otherwise empty. */
+    public static String logins(Host host) {
+        int logins = host.getLoad().getLogins();
+        return host.hasPower() && host.getSessionCount() == 0 && logins > 0 ? " (" + logins + " logged in)" : "";
+    }
 }

@@ -9,6 +9,8 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.AppliedTable;
+import io.usher.node.cli.power.PowerChecks;
+import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsCopy;
@@ -70,6 +72,7 @@ public final class ApplyCommand extends ChangeCommand {
         requireOneRequest(plan);
         settings.warnings().stream().limit(MAX_PROBLEMS).forEach(warning -> printNote("warning: " + warning));
         confirmDeletions(plan);
+        plan.forEach(change -> change.request().ifPresent(request -> checkPower(broker, request)));
         ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId());
         print(outcome.changes(), printer);
         outcome.remark().ifPresent(this::printNote);
@@ -108,6 +111,18 @@ public final class ApplyCommand extends ChangeCommand {
                     "cannot apply the settings",
                     excess + ", and nothing was changed",
                     "split the file, and apply the parts one after the other without --prune");
+        }
+    }
+
+    private void checkPower(BrokerClient broker, ChangeSettingsRequest.Change change) {
+        if (change.hasCreatePool()) {
+            PowerChecks.warnIfIneffective(
+                    this,
+                    change.getCreatePool().getPoolId(),
+                    change.getCreatePool().getPool());
+        } else if (change.hasUpdatePool()) {
+            PowerChecks.confirmResets(this, confirmation, broker, change.getUpdatePool());
+            PowerChecks.warnIfIneffective(this, broker, change.getUpdatePool());
         }
     }
 

@@ -49,6 +49,6 @@ record AgentCheckState(int weightPercent, boolean ready, boolean up) {
 
     /** Returns the state as a load. The protocol has one figure, which stands for the CPU. */
     LoadSample load() {
-        return new LoadSample((100 - weightPercent) * 10, 0, 0, 1, List.of(), !ready || !up || weightPercent == 0);
+        return new LoadSample((100 - weightPercent) * 10, 0, 0, 1, List.of(), !ready || !up || weightPercent == 0, 0);
     }
 }

@@ -2,6 +2,8 @@ package io.usher.node.api.power;
 
 import io.usher.core.model.host.Host;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.proto.v1.BrokerStatus;
@@ -29,7 +31,7 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
     /** Reads each host. */
     public static PowerWarnings of(BrokerView view) {
         List<Host> failed = view.hosts().stream()
-                .filter(host -> host.powerState() == PowerState.FAILED)
+                .filter(host -> host.powerState() == PowerState.FAILED || isOffAfterFailedStart(host))
                 .toList();
         List<String> failures = new ArrayList<>();
         failed.stream()
@@ -40,7 +42,7 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
                             + "; try again with 'usher host " + verb + " " + host.id() + "'");
                 }));
         if (failed.size() > MAX_FAILURES) {
-            failures.add(failed.size() + " machines have failed in all; see 'usher host list --power failed'");
+            failures.add(failed.size() + " machines have failed in all; see 'usher host list -o wide'");
         }
         return new PowerWarnings(
                 failures,
@@ -50,6 +52,15 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
                         .distinct()
                         .sorted()
                         .toList());
+    }
+
+    /** A machine whose agent never registered is stopped again, which does not repair it. */
+    private static boolean isOffAfterFailedStart(Host host) {
+        return host.power()
+                .filter(power -> power.state() == PowerState.OFF
+                        && power.cause() == PowerCause.IDLE
+                        && power.hasFailed(PowerAction.START))
+                .isPresent();
     }
 
     /** Returns one sentence for each problem, including brokers that could not call a driver as the primary. */

@@ -1,4 +1,5 @@
 // The change of a pool's power settings. See dialog.js.
+import { ask } from "./api.js";
 import { Objection } from "./dialog.js";
 import { secondsOf, timeoutText } from "./pool-form.js";
 import { option, optional } from "./shell.js";
@@ -59,7 +60,9 @@ export function editPower(pool) {
       const options = changed(wanted).flatMap(([, text]) => text(wanted));
       return ["pool", "update", id(name), ...options, optional("etag", etag)];
     },
-    verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool)
+    verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool),
+    warnings: async (/** @type {Values} */ values) =>
+      values.resetAfterLogOff && !pool.resetAfterLogOff ? personalDesktops(name) : []
   };
 }
 
@@ -169,11 +172,21 @@ function consequences(before, after) {
   const switchedOn = (/** @type {keyof Settings} */ field) => after[field] && !before[field];
   return [
     switchedOn("autoPower") && `Hosts that are not needed for ${timeText(after.stopDelay)} will be stopped. `
-      + "New sessions go to the fullest host.",
+      + "New sessions go to the hosts that keep running.",
     before.autoPower && !after.autoPower && "Hosts that are off stay off until you start them.",
     switchedOn("resetAfterLogOff") && "Each host will take one session at a time. Empty hosts are reset at once: "
       + "all changes on them are lost, including users' files.",
     switchedOn("stopAgentless") && "Usher does not see users who connect to an agentless host directly. "
       + "Their sessions end when it is stopped."
   ];
+}
+
+/**
+ * Names the hosts whose owners would lose their files in a reset.
+ * @param {string} pool
+ */
+async function personalDesktops(pool) {
+  const { bindings, nextPageToken } = await ask("BindingService/ListBindings", { pool, pageSize: 10 });
+  const hosts = bindings.map((/** @type {{ host: string }} */ { host }) => id(host)).join(", ");
+  return hosts ? [`This erases the personal desktops on ${hosts}${nextPageToken ? " and more" : ""}.`] : [];
 }

@@ -4,12 +4,13 @@ import { ask, now, present } from "./api.js";
 import { Objection, offer } from "./dialog.js";
 import { bdi, element, state } from "./dom.js";
 import { option, optional } from "./shell.js";
-import { clock, id, plain, span, word } from "./words.js";
+import { clock, id, many, plain, span, word } from "./words.js";
 
 /** @typedef {{ action: string, reason: string, failureTime: number, count: number }} Failure */
 /** @typedef {{ state: string, stateTime: number, cause: string, failure: Failure, idleTime: number | null }} Power */
 /**
- * @typedef {{ name: string, etag: string, state: string, machine: string, power: Power, sessionCount: number }} Host
+ * @typedef {{ name: string, etag: string, state: string, machine: string, power: Power, sessionCount: number,
+ *   load?: { logins: number } }} Host
  */
 /** @typedef {{ host: string, verdict: string }} Candidate */
 
@@ -34,11 +35,12 @@ export function powerState({ power }) {
  * Pairs of a name and a value; an empty value is not shown.
  * @param {Host} host
  */
-export function powerFacts({ machine, power }) {
+export function powerFacts({ machine, power, sessionCount, load }) {
   const cause = word("Power.Cause", power.cause);
   return machine === "" ? [] : [
     ["Machine", machine],
     ["Power", power.state === "STATE_FAILED" ? "" : `${word("Power.State", power.state)}${cause && `, ${cause}`}`],
+    ["Kept running by", sessionCount === 0 && load?.logins ? `${many(load.logins, "login")} outside Usher` : ""],
     ["Not needed since", power.idleTime ? clock(power.idleTime) : ""]
   ];
 }

@@ -121,7 +121,7 @@ public final class HostTable {
     }
 
     private static String sessions(Host host) {
-        return counted(host, host.getSessionCount(), "/" + host.getEffectiveMaxSessions());
+        return counted(host, host.getSessionCount(), "/" + host.getEffectiveMaxSessions(), PowerText.logins(host));
     }
 
     /** Responses to changes carry no counts. They are recognized by zero seats, which no real host has. */
