@@ -30,13 +30,19 @@ build() {
   maven --threads 2 "$@" install -DskipTests -DskipITs
 }
 
-# Runs Surefire goals on two groups of modules that take about the same time.
+# Runs Surefire goals on two groups of modules at a time.
 unit_tests() {
-  local status=0 first_group group=broker-node/server,broker-node/gateway,broker-node/agent
-  maven --projects "$group" "$@" &
-  first_group=$!
-  maven --projects "!${group//,/,!}" "$@" || status=1
-  wait "$first_group" || status=1
+  unit_tests_then true "$@"
+}
+
+# The same, and then a command in the place of the group that ends first. Usage: unit_tests_then COMMAND GOAL...
+unit_tests_then() {
+  local status=0 longer_group group=broker-node/server,broker-node/gateway,broker-node/agent
+  maven --projects "$group" "${@:2}" &
+  longer_group=$!
+  maven --projects "!${group//,/,!}" "${@:2}" || status=1
+  "$1" || status=1
+  wait "$longer_group" || status=1
   return "$status"
 }
 

@@ -16,10 +16,10 @@ needs_build() {
     -o -type f -newer "$built" -print -quit)" ]]
 }
 
-# Builds when that is needed.
+# Builds when that is needed. A test sets SKIP_BUILD, because other tests are using the installation.
 ensure_built() {
   require_tools jdk maven
-  if needs_build; then
+  if [[ -z "${SKIP_BUILD:-}" ]] && needs_build; then
     say "Building; the first time this fetches libraries and takes some minutes"
     "$root/scripts/build" >&2
     # Maven leaves a jar alone whose contents have not changed, as after a change to the manual.

@@ -11,13 +11,23 @@ const QUIET = [
   "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run", "--disable-quic"
 ];
 
+// The first two would load hidden pages for the address bar of every window, at a second of CPU each time.
+// Chromium reads only the last such list, so the others repeat Playwright's.
+const DISABLED_FEATURES = [
+  "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "BoundaryEventDispatchTracksNodeRemoval", "DestroyProfileOnBrowserClose", "DialMediaRouteProvider",
+  "GlobalMediaControls", "HttpsUpgrades", "LensOverlay", "MediaRouter", "PaintHolding",
+  "ThirdPartyStoragePartitioning", "Translate", "RenderDocument", "OptimizationHints"
+];
+
 // Runs a story with a browser, and closes the browser however the story ends. Flags are Chromium's.
 export async function withBrowser(story, flags = []) {
   const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync);
   if (!executablePath) {
     throw new Error("expected chromium on the PATH, found none; scripts/test --full installs it");
   }
-  const browser = await chromium.launch({ executablePath, args: [...QUIET, ...flags] });
+  const args = [...QUIET, `--disable-features=${DISABLED_FEATURES.join(",")}`, ...flags];
+  const browser = await chromium.launch({ executablePath, args });
   try {
     return await story(browser);
   } finally {

@@ -1,6 +1,7 @@
 // The site's name, logo, colour, sign-in notice and help desk: part of PortalPagesIT.
 import assert from "node:assert/strict";
-import { inThreeWidths, picture, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
+import { usher } from "./commands.mjs";
+import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Browser} Browser */
@@ -32,7 +33,7 @@ async function drawLogo(page) {
 
 /** @type {(page: Page) => Promise<void>} */
 async function signInPage(page) {
-  usher("branding", "update", `--title=${NAME}`, `--logo=${await drawLogo(page)}`, "--color=#ffd400",
+  await usher("branding", "update", `--title=${NAME}`, `--logo=${await drawLogo(page)}`, "--color=#ffd400",
     `--sign-in-notice=${NOTICE}`, `--help-desk=${PHONE}`);
   await until("the page has the site's name", async () => {
     await page.evaluate(() => dispatchEvent(new Event("focus")));

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { picture, signIn, site, step, usher, visit } from "./portal-steps.mjs";
+import { usher } from "./commands.mjs";
+import { picture, signIn, site, step, visit } from "./portal-steps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Browser} Browser */
@@ -96,7 +97,7 @@ async function appAndPasskey(page) {
  */
 export async function secondFactor(browser, earlier) {
   await step("requiring a second factor ends the sign-ins without one", async () => {
-    usher("security", "update", "--second-factor=required", "--second-factor-claims=amr=mfa");
+    await usher("security", "update", "--second-factor=required", "--second-factor-claims=amr=mfa");
     assert.equal(await refusal(earlier, "/api/tiles"), "unauthenticated");
   });
   const page = await visit(browser, portal);
@@ -105,7 +106,7 @@ export async function secondFactor(browser, earlier) {
   await devtools.send("WebAuthn.addVirtualAuthenticator", { options: { protocol: "ctap2", transport: "usb" } });
   await appAndPasskey(page);
   await step("after a reset she enrolls only with the help desk's link", async () => {
-    const { link } = usher("second-factor", "reset", "carol", "--yes", `--url=${portal}`);
+    const { link } = await usher("second-factor", "reset", "carol", "--yes", `--url=${portal}`);
     await page.goto(portal);
     await signIn(page, "carol", site.password);
     await page.getByText("Ask your help desk for a link").waitFor();

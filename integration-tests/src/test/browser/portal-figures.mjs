@@ -9,8 +9,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { withBrowser } from "./browser.mjs";
+import { usher } from "./commands.mjs";
 import { awaitTerminal } from "./portal-desktop-steps.mjs";
-import { signIn, site, until, usher, visit } from "./portal-steps.mjs";
+import { signIn, site, until, visit } from "./portal-steps.mjs";
 
 const [WIDTH, HEIGHT] = [800, 600];
 const [OPENINGS, KEYS, WATCHED_SECONDS] = [5, 20, 15];
@@ -122,8 +123,8 @@ function inFreeRdp(watched, unwatched) {
     const client = spawn("xfreerdp", [`/v:127.0.0.1:${site.gateways[1].port}`, `/u:${name}`, `/p:${password}`,
       "/cert:ignore", `/size:${WIDTH}x${HEIGHT}`], { env, stdio: "ignore" });
     const hasLetters = () => new Set(new Uint32Array(line(97).buffer)).size > 6;
-    await until(`${name} is connected`, () => isProbe ? hasLetters()
-      : usher("session", "list", `--user=${name}`).sessions[0].state === "STATE_ACTIVE");
+    await until(`${name} is connected`, async () => isProbe ? hasLetters()
+      : (await usher("session", "list", `--user=${name}`)).sessions[0].state === "STATE_ACTIVE");
     return {
       milliseconds: performance.now() - start,
       close: () => client.kill() && once(client, "exit").then(() => isProbe && until("it is gone", () => !hasLetters())),
@@ -145,7 +146,7 @@ async function timeKeyOnScreen({ env, line }, key) {
   return performance.now() - start;
 }
 
-usher("pool", "update", "desktops", "--max-sessions-per-host=100");
+await usher("pool", "update", "desktops", "--max-sessions-per-host=100");
 const card = join(site.homes[0], "../etc/xrdp/card.sh");
 writeFileSync(card, "xterm -geometry 40x4+60+400 -e bash -c 'while printf \"%(%T)T\\n\"; do read -t 1; done' &\n"
   + `sleep 1\n${readFileSync(card, "utf8")}`);

@@ -1,5 +1,6 @@
 // The pages of the portal, without a desktop: PortalPagesIT.
 import assert from "node:assert/strict";
+import { usher } from "./commands.mjs";
 import { branding } from "./portal-branding-steps.mjs";
 import { secondFactor } from "./portal-factor-steps.mjs";
 import { moveTheAddress } from "./portal-moving-steps.mjs";
@@ -9,7 +10,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { withBrowser } from "./browser.mjs";
-import { inThreeWidths, signIn, site, step, until, usher, visit } from "./portal-steps.mjs";
+import { inThreeWidths, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
 const HOSTILE = "<img src=x onerror=alert(1)>";
@@ -36,13 +37,13 @@ resources:
 roles: {operator: ['group:helpdesk']}
 `;
 
-function publish() {
+async function publish() {
   const file = `${process.argv[2]}.yaml`;
   writeFileSync(file, SETTINGS);
-  usher("apply", "-f", file);
+  await usher("apply", "-f", file);
 }
 
-const waiting = () => usher("queue", "list").queueEntries;
+const waiting = async () => (await usher("queue", "list")).queueEntries;
 const tileNames = (page) => page.locator(".tile .name").allTextContents();
 
 async function tiles(page) {
@@ -60,7 +61,7 @@ async function tiles(page) {
     await inThreeWidths(page, "portal-tiles");
   });
   await step("names are text, and the search minds neither case nor accents", async () => {
-    usher("resource", "update", "mail", `--display-name=${HOSTILE}`);
+    await usher("resource", "update", "mail", `--display-name=${HOSTILE}`);
     await page.reload();
     await page.getByRole("link", { name: HOSTILE }).waitFor();
     await page.getByRole("searchbox").fill("BURO led");
@@ -71,27 +72,28 @@ async function tiles(page) {
 
 async function seats(page) {
   await step("the file for a Remote Desktop program has a ticket", async () => {
-    await until("the host is up", () => usher("host", "list").hosts.some(({ state }) => state === "STATE_UP"));
+    await until("the host is up",
+      async () => (await usher("host", "list")).hosts.some(({ state }) => state === "STATE_UP"));
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: /Download an .rdp file for .Office desktop/ }).click();
     assert.match(readFileSync(await (await download).path(), "utf8"), /username:s:carol\r\nloadbalanceinfo:s:\S{40}/);
   });
   await step("she sees her place in the queue, and gives it up by leaving", async () => {
     spawn(site.usher, ["assign", "--user=dave", "--wait=3m", "lab", `--server=${site.brokers}`], { stdio: "ignore" });
-    await until("dave waits", () => waiting().length === 1);
+    await until("dave waits", async () => (await waiting()).length === 1);
     await page.getByRole("link", { name: "Laboratory" }).click();
     await page.getByText(/You are number .2. in the queue/).waitFor();
     await inThreeWidths(page, "portal-queue");
     await page.locator("#curtain").getByRole("link", { name: "Back to your workspace" }).click();
     // Sooner than the site gives up a place that nobody watches.
-    await until("dave waits alone", () => waiting().length === 1, 25_000);
+    await until("dave waits alone", async () => (await waiting()).length === 1, 25_000);
   });
   await step("she moves up and gets a seat, on a simulated host that is not for browsers", async () => {
     await page.getByRole("link", { name: "Laboratory" }).click();
     await page.getByText(/You are number .2. in the queue/).waitFor();
-    usher("queue", "cancel", "--yes", waiting()[0].name.replace("queueEntries/", ""));
+    await usher("queue", "cancel", "--yes", (await waiting())[0].name.replace("queueEntries/", ""));
     await page.getByText(/You are number .1. in the queue/).waitFor();
-    usher("resource", "update", "lab", "--pool=desks");
+    await usher("resource", "update", "lab", "--pool=desks");
     await page.getByRole("button", { name: "Download the .rdp file" }).waitFor();
   });
 }
@@ -134,7 +136,7 @@ async function staff(browser, carol) {
     assert.deepEqual(bob.faults, []);
   });
   await step("the link of 'usher console' signs the administrator in, and leaves the address", async () => {
-    const page = await visit(browser, usher("console", `--url=${portal}`).link);
+    const page = await visit(browser, (await usher("console", `--url=${portal}`)).link);
     await page.waitForURL(`${portal}console/`);
     assert.ok((await consoleCall(page, "RoleService/GetCaller")).caller.roles.includes("ROLE_ADMIN"));
 
@@ -152,7 +154,7 @@ async function staff(browser, carol) {
   });
 }
 
-publish();
+await publish();
 await until("the portal is healthy", () => fetch(`${portal}healthz`).then(({ ok }) => ok, () => false));
 await withBrowser(async (browser) => {
   const page = await visit(browser, portal);

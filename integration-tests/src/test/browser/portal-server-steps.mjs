@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { request } from "node:https";
 import { json } from "node:stream/consumers";
+import { usher } from "./commands.mjs";
 import { withProvider } from "./identity-provider.mjs";
 import { changePassword } from "./new-password-steps.mjs";
-import { signIn, site, step, until, usherAsync, visit } from "./portal-steps.mjs";
+import { signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Browser} Browser */
@@ -130,7 +131,7 @@ async function provider(browser) {
   });
   await step("another account with her address is refused until the help desk links it", async () => {
     await signInAs(browser, "namesake", "belongs to a different account");
-    await usherAsync("sign-in", "unlock", "vera@corp.example", "--new-account");
+    await usher("sign-in", "unlock", "vera@corp.example", "--new-account");
     await signInAs(browser, "namesake", "Vault");
   });
 }

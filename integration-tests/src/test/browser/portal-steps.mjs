@@ -1,25 +1,12 @@
 // What the stories of the portal share.
 import assert from "node:assert/strict";
-import { execFile, execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { promisify } from "node:util";
 import { newPage } from "./browser.mjs";
 
 // What the Java side of the test has set up.
 export const site = JSON.parse(readFileSync(process.argv[2], "utf8"));
-
-const withOptions = (words) => [...words, `--server=${site.brokers}`, "--timeout=60s", "--output=json"];
-
-export function usher(...words) {
-  return JSON.parse(execFileSync(site.usher, withOptions(words), { encoding: "utf8" }) || "{}");
-}
-
-// For a script that relays a desktop itself: while it is blocked, the page takes the network for lost.
-export async function usherAsync(...words) {
-  return JSON.parse((await promisify(execFile)(site.usher, withOptions(words))).stdout || "{}");
-}
 
 // Resolves with the first result that is true.
 export async function until(what, question, patience = 90_000) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dusher.foundings=N} runs more, {@code -Dusher.seed=N} one again.
  */
 @Tag("slow")
+@Tag("background")
 class RandomFoundingTest {
 
     private static final int FOUNDINGS = Integer.getInteger("usher.foundings", 5_000);

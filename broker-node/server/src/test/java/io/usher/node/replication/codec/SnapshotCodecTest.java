@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("background")
 class SnapshotCodecTest {
 
     private static final SiteId SITE = new SiteId("main");
