@@ -2,6 +2,9 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.ReportLogon;
+import io.usher.core.model.health.LogonOutcome;
+import io.usher.core.model.host.HostId;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
@@ -24,6 +27,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -119,6 +123,12 @@ class CommandTranscriptTest {
         }
         if (words.get(0).equals("register-gateways")) {
             SampleGateways.register(broker);
+            return List.of("");
+        }
+        if (words.get(0).equals("report-unreachable")) {
+            var session = broker.view().sessionsOn(new HostId(words.get(1))).get(0);
+            broker.commit(new ReportLogon(
+                    session.id(), session.grant().fence(), LogonOutcome.UNREACHABLE, "timed out", Optional.empty()));
             return List.of("");
         }
         if (words.get(0).equals("call-drivers")) {

@@ -11,6 +11,7 @@ import io.usher.proto.v1.CreateResourceRequest;
 import io.usher.proto.v1.CreateResourceResponse;
 import io.usher.proto.v1.GetAuthorityStatusResponse;
 import io.usher.proto.v1.GetClusterStatusResponse;
+import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListFoldersResponse;
 import io.usher.proto.v1.ListInstalledApplicationsResponse;
@@ -198,6 +199,7 @@ class CompletenessTest {
             "ListAgentlessHosts",
             "GetPortalIdentity",
             "RegisterGateway",
+            "ReportLogon",
             "GetSignIn",
             "DeleteSignIn",
             "RedeemSignInLink",
@@ -235,6 +237,9 @@ class CompletenessTest {
                 Run run = Run.against(broker, command.split(" "));
                 assertThat(run.code()).as(command + ": " + run.err()).isNotEqualTo(ExitCode.USAGE);
             }
+
+            broker.answer("GetHost", GetHostResponse.getDefaultInstance());
+            Run.against(broker, "host", "check", "h");
 
             assertThat(broker.asked().stream().map(FakeBroker.Asked::method).collect(Collectors.toSet()))
                     .containsExactlyInAnyOrderElementsOf(methods);

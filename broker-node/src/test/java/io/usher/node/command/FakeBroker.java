@@ -33,6 +33,7 @@ import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
+import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -81,6 +82,7 @@ public final class FakeBroker implements AutoCloseable {
             CertificateAuthorityServiceGrpc.getServiceDescriptor(),
             DecisionServiceGrpc.getServiceDescriptor(),
             WhatIfServiceGrpc.getServiceDescriptor(),
+            HostHealthServiceGrpc.getServiceDescriptor(),
             HostServiceGrpc.getServiceDescriptor(),
             PoolServiceGrpc.getServiceDescriptor(),
             ResourceServiceGrpc.getServiceDescriptor(),

@@ -159,6 +159,7 @@ final class SampleBroker implements AutoCloseable {
                         SampleSignIns.attempts(calls, control),
                         SampleSignIns.secondFactors(calls),
                         SampleApplications.service(calls),
+                        SampleApplications.checks(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, waiting),
                         whatIf,

@@ -91,6 +91,7 @@ class HostHealthGrpcTest {
 
         assertThat(response.get().getReleased()).isTrue();
         assertThat(assign("anna").getHost()).isEqualTo("hosts/h1");
+        actAs("root", Role.ADMIN);
         assertThat(health())
                 .isEqualTo(HostHealth.newBuilder()
                         .setState(HostHealth.State.STATE_HEALTHY)

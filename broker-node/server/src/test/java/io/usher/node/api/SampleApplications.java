@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.application.ApplicationGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.wire.ApplicationLists;
@@ -12,6 +13,8 @@ import io.usher.proto.v1.ApplicationAnswer.Entry;
 import io.usher.proto.v1.ApplicationQuestion;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
+import io.usher.proto.v1.HostCheckResult;
+import io.usher.proto.v1.HostCheckResult.Step.Result;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,6 +35,11 @@ public final class SampleApplications implements BrokerAgents {
 
     public static ApplicationGrpc service(Calls calls) {
         return new ApplicationGrpc(calls, () -> List.of(new SampleApplications()));
+    }
+
+    /** Only the agent of h1 is connected for checks. */
+    public static HostHealthGrpc checks(Calls calls) {
+        return new HostHealthGrpc(calls, () -> List.of(new SampleApplications()));
     }
 
     static Entry entry(String id, String name, String command) {
@@ -84,6 +92,21 @@ public final class SampleApplications implements BrokerAgents {
 
     @Override
     public CompletionStage<Optional<Answer>> ask(HostId host, Question question) {
-        throw new UnsupportedOperationException();
+        HostCheckResult.Builder result = HostCheckResult.newBuilder();
+        result.addStepsBuilder()
+                .setName("RDP server")
+                .setResult(Result.RESULT_OK)
+                .setDetail("responds at 127.0.0.1:3390");
+        result.addStepsBuilder()
+                .setName("files")
+                .setResult(Result.RESULT_WARNING)
+                .setDetail("not available")
+                .setRemedy("install fuse3");
+        Answer answer = Answer.newBuilder()
+                .setOutcome(Answer.Outcome.OUTCOME_DONE)
+                .setHostCheck(result)
+                .build();
+        return CompletableFuture.completedFuture(Optional.of(answer)
+                .filter(found -> question.hasCheckHost() && host.value().equals("h1")));
     }
 }

@@ -91,6 +91,8 @@ class ValidateOnlyTest {
             Map.entry("CheckApplication", "it changes nothing"),
             Map.entry("CheckPassword", "it changes nothing in the site"),
             Map.entry("EndOwnSession", "it changes no setting; staff try it with RequestActions"),
+            Map.entry("CheckHost", "it changes nothing"),
+            Map.entry("ReportLogon", "it reports what has happened already"),
             Map.entry("StartShadow", "it changes nothing, and is only put on record"),
             Map.entry("PrepareLogon", "it changes nothing, and is only put on record"));
 

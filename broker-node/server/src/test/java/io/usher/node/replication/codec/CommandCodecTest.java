@@ -8,7 +8,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreatePool;
+import io.usher.core.command.ReportInventory;
+import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.pool.CounterWeights;
 import io.usher.core.model.pool.Counters;
 import io.usher.core.model.pool.PoolId;
@@ -51,6 +54,16 @@ class CommandCodecTest {
         assertThat(CommandCodec.decode(CommandCodec.encode(named))).isEqualTo(named);
         Proposal nameless = new Proposal(Optional.empty(), command);
         assertThat(CommandCodec.decode(CommandCodec.encode(nameless))).isEqualTo(nameless);
+    }
+
+    @Test
+    void readsTheHealthOfAnInventoryBackEvenIfItIsEmpty() {
+        var inventory =
+                new ReportInventory(ModelSamples.HOST.id(), Samples.INCARNATION, 1, LogPosition.NONE, List.of());
+        for (HealthReport health : List.of(HealthSamples.REPORT, new HealthReport(List.of(), List.of()))) {
+            Proposal proposal = new Proposal(REQUEST, inventory.with(health));
+            assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
+        }
     }
 
     @Test

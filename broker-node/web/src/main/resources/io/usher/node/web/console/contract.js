@@ -12,6 +12,7 @@ export const CALLS = {
     "newestFirst", "omitAutomatic", "textContains",
   ],
   "BackupService/SaveBackup": ["consistency"],
+  "BindingService/ListBindings": ["pageSize", "pageToken", "consistency", "pool", "user", "device"],
   "ClusterService/GetClusterStatus": [],
   "DecisionService/ExplainDecision": ["name", "consistency"],
   "DecisionService/ListDecisions": ["pageSize", "pageToken", "consistency", "onlyNotices", "user", "resource"],
@@ -122,6 +123,7 @@ export const MESSAGES = {
     "siteId": "text", "revision": "number", "time": "time", "pools": "number", "hosts": "number", "resources": "number",
     "sessions": "number", "bytes": "number", "digest": "text",
   },
+  "Binding": {"name": "text", "host": "text", "pool": "text", "user": "text", "device": "text", "usedTime": "time"},
   "Branding": {
     "name": "text", "title": "text", "logo": "text", "color": "text", "signInNotice": "text", "helpDesk": "text",
     "etag": "text",
@@ -214,6 +216,7 @@ export const MESSAGES = {
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
   "GrantRoleResponse": {"header": "ResponseHeader", "grant": "RoleGrant", "warnings": "text[]"},
+  "HealthProblem": {"cause": "text", "detail": "text", "remedy": "text"},
   "Host": {
     "name": "text", "pool": "text", "description": "text", "weight": "number", "maxSessions": "number",
     "logonControl": "text", "state": "text", "stateTime": "time", "endpoint": "text", "incarnation": "text",
@@ -221,7 +224,10 @@ export const MESSAGES = {
     "inFlightCount": "number", "etag": "text", "pendingLogonLimit": "number", "failedLogons": "number",
     "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span", "routes": "Route[]",
     "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag", "sessionHelperProblem": "text",
-    "agentVersion": "text", "machine": "text", "power": "Power",
+    "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
+  },
+  "HostHealth": {
+    "state": "text", "stateTime": "time", "problems": "HealthProblem[]", "retryTime": "time", "logonDuration": "span",
   },
   "HostSample": {"count": "number", "hosts": "text[]"},
   "InstalledApplication": {
@@ -247,6 +253,7 @@ export const MESSAGES = {
     "header": "ResponseHeader", "entries": "AuditEntry[]", "nextPageToken": "text", "brokenPosition": "text",
     "forgottenCount": "number", "forgottenRevision": "number", "totalSize": "number", "revertedPositions": "text[]",
   },
+  "ListBindingsResponse": {"header": "ResponseHeader", "bindings": "Binding[]", "nextPageToken": "text"},
   "ListDecisionsResponse": {"header": "ResponseHeader", "decisions": "Decision[]", "nextPageToken": "text"},
   "ListFoldersResponse": {"header": "ResponseHeader", "folders": "Folder[]", "nextPageToken": "text"},
   "ListGatewaysResponse": {"header": "ResponseHeader", "gateways": "Gateway[]"},
@@ -274,6 +281,7 @@ export const MESSAGES = {
   "Load": {
     "cpuPermille": "number", "memoryUsedBytes": "number", "memoryTotalBytes": "number",
     "customCounters": "CounterReading[]", "startingMilliseats": "number", "processors": "number", "draining": "flag",
+    "logins": "number",
   },
   "Notification": {
     "name": "text", "rule": "text", "change": "text", "incident": "text", "eventTime": "time", "measure": "text",
@@ -297,6 +305,7 @@ export const MESSAGES = {
     "spareSeats": "number", "stopDelay": "span", "startTimeout": "span", "scheduledMinimums": "ScheduledMinimum[]",
     "holidays": "text[]", "timeZone": "text", "resetAfterLogOff": "flag", "stopAgentless": "flag",
     "offHostCount": "number", "startingHostCount": "number", "failedHostCount": "number",
+    "unhealthyHostCount": "number",
   },
   "Power": {
     "state": "text", "stateTime": "time", "cause": "text", "failure": "PowerFailure", "clean": "flag",
@@ -307,6 +316,7 @@ export const MESSAGES = {
   "QueueEntry": {
     "name": "text", "user": "text", "resource": "text", "position": "number", "enterTime": "time", "deadline": "time",
     "clientName": "text", "clientAddress": "text", "turn": "number", "startingHost": "text", "failedHost": "text",
+    "hostsUnhealthy": "flag",
   },
   "RaisedLog": {"level": "text", "category": "text", "lasting": "span", "expireTime": "time"},
   "RemoveGatewayResponse": {"header": "ResponseHeader"},

@@ -25,6 +25,7 @@ export const WORDS = {
     "STATE_FAILED": "failed"
   },
   "HealthProblem.Cause": {
+    "CAUSE_UNSPECIFIED": "unknown cause",
     "CAUSE_RDP_SERVER_DOWN": "RDP server not running",
     "CAUSE_RDP_SERVER_UNRESPONSIVE": "RDP server not responding",
     "CAUSE_SESSION_MANAGER_DOWN": "session manager not running",
