@@ -4,6 +4,7 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
+import io.usher.core.model.health.LogonHistory;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
@@ -15,6 +16,8 @@ import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The effect of health on placement as the manual describes it, on the image alone. */
 final class NaiveHealth {
@@ -53,33 +56,50 @@ final class NaiveHealth {
         return 2 * unhealthy > running && (unhealthy >= 3 || !canStart);
     }
 
-    /** The suitable hosts of a pool, without those that have failed the user if any pool has another one. */
+    /**
+     * The suitable hosts of a pool, without the suspect ones for a user who has had a failure, or at least without
+     * those that have failed the user, if any pool has another one.
+     */
     static List<Found> offered(StateImage image, PoolId pool, Resource resource, AssignSession command) {
         UserName user = command.user();
         List<Found> suitable = NaiveLabels.suitable(image, pool, resource, user);
-        if (suitable.stream().noneMatch(found -> hasFailed(image, found, user))
-                || !hasOther(image, resource, command)) {
+        if (image.hosts().stream().noneMatch(host -> hasFailed(host, user))) {
             return suitable;
         }
-        List<Found> judged = suitable.stream()
-                .map(found ->
-                        hasFailed(image, found, user) ? new Found(found.host(), Verdict.FAILED_FOR_USER, 0) : found)
-                .toList();
-        return NaiveLaunches.forUser(image, user, judged);
+        Predicate<Host> failed = host -> hasFailed(host, user);
+        for (Predicate<Host> rule : List.of(failed.or(NaiveHealth::isSuspect), failed)) {
+            Predicate<Found> isAvoided =
+                    found -> rule.test(Transition.host(image, found.host()).orElseThrow());
+            if (!available(image, resource, command).allMatch(isAvoided)) {
+                List<Found> judged = suitable.stream()
+                        .map(found -> found.mayTakeTheSession() && isAvoided.test(found)
+                                ? new Found(found.host(), Verdict.FAILED_FOR_USER, 0)
+                                : found)
+                        .toList();
+                return judged.equals(suitable) ? suitable : NaiveLaunches.forUser(image, user, judged);
+            }
+        }
+        return suitable;
     }
 
-    private static boolean hasOther(StateImage image, Resource resource, AssignSession command) {
+    private static Stream<Found> available(StateImage image, Resource resource, AssignSession command) {
         NaiveLimits limits = new NaiveLimits(image, command.user(), resource);
         return resource.settings().pools().stream()
                 .filter(pool -> !limits.userIsKeptFrom(pool) && !NaiveQueue.isAwaited(image, pool, command))
                 .flatMap(pool -> NaiveLabels.suitable(image, pool, resource, command.user()).stream())
-                .anyMatch(found -> found.mayTakeTheSession() && !hasFailed(image, found, command.user()));
+                .filter(Found::mayTakeTheSession);
     }
 
-    private static boolean hasFailed(StateImage image, Found found, UserName user) {
-        return found.mayTakeTheSession()
-                && Transition.host(image, found.host()).orElseThrow().health().logons().failures().stream()
-                        .anyMatch(failure ->
-                                failure.user().equals(user.value()) && failure.outcome() != LogonOutcome.DENIED);
+    private static boolean isSuspect(Host host) {
+        LogonHistory logons = host.health().logons();
+        return host.health().problems().size()
+                        + logons.ejections()
+                        + logons.failedUsers().size()
+                > 0;
+    }
+
+    private static boolean hasFailed(Host host, UserName user) {
+        return host.health().logons().failures().stream()
+                .anyMatch(failure -> failure.user().equals(user.value()) && failure.outcome() != LogonOutcome.DENIED);
     }
 }

@@ -24,6 +24,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -58,6 +60,10 @@ record PoolSearch(
     record Asker(
             Optional<QueueEntry> place, List<List<Label>> labelSets, SingleSessionHosts hosts, List<HostId> avoided) {
 
+        Asker avoiding(List<HostId> others) {
+            return new Asker(place, labelSets, hosts, others);
+        }
+
         Ranking ranking(PoolId pool, List<Label> labels) {
             Ranking possible = hosts.ranking(pool, labels);
             return avoided.isEmpty() ? possible : new UserRanking(possible, avoided, Verdict.FAILED_FOR_USER);
@@ -72,11 +78,26 @@ record PoolSearch(
      * @param limits for the user who asks
      */
     static PoolSearch through(BrokerView view, List<PoolId> pools, UsageLimits limits, Asker asker) {
-        PoolSearch first = demotedLast(view, pools, limits, asker);
-        return first.chosen().isPresent() || asker.avoided().isEmpty()
-                ? first
-                : demotedLast(
-                        view, pools, limits, new Asker(asker.place(), asker.labelSets(), asker.hosts(), List.of()));
+        if (asker.avoided().isEmpty()) {
+            return demotedLast(view, pools, limits, asker);
+        }
+        for (List<HostId> avoided : List.of(withSuspects(view, pools, asker.avoided()), asker.avoided())) {
+            PoolSearch search = demotedLast(view, pools, limits, asker.avoiding(avoided));
+            if (search.chosen().isPresent()) {
+                return search;
+            }
+        }
+        return demotedLast(view, pools, limits, asker.avoiding(List.of()));
+    }
+
+    /** Broken hosts are the emptiest, so a user who has met one would otherwise spend all attempts on the others. */
+    private static List<HostId> withSuspects(BrokerView view, List<PoolId> pools, List<HostId> failed) {
+        SortedSet<HostId> hosts = new TreeSet<>(failed);
+        pools.stream()
+                .flatMap(pool -> view.hostsOf(pool).stream())
+                .filter(host -> host.health().isSuspect())
+                .forEach(host -> hosts.add(host.id()));
+        return List.copyOf(hosts);
     }
 
     private static PoolSearch demotedLast(BrokerView view, List<PoolId> pools, UsageLimits limits, Asker asker) {

@@ -52,6 +52,13 @@ public record HostHealth(
         return state == HealthState.UNHEALTHY || (state == HealthState.RECOVERING && logons.ejections() > 0);
     }
 
+    /** Whether it is unhealthy, or a logon has failed in a way that may recur and none has succeeded since. */
+    public boolean isSuspect() {
+        return state == HealthState.UNHEALTHY
+                || logons.ejections() > 0
+                || !logons.failedUsers().isEmpty();
+    }
+
     /**
      * Applies the results of the agent's checks. A failed check replaces an ejection, because it explains the failed
      * logons and also shows when they are over.
@@ -68,7 +75,11 @@ public record HostHealth(
                 : this;
     }
 
-    /** @param detail what a gateway observed at a host that it cannot reach */
+    /**
+     * Applies a failed logon.
+     *
+     * @param detail what a gateway observed at a host that it cannot reach
+     */
     public HostHealth failed(FailedLogon failure, String detail, LogTime now) {
         if (logons.wasDenied(failure.fence())) {
             return this;

@@ -46,7 +46,7 @@ public enum Verdict {
     NOT_RESET,
     /** A check fails on it, or it is ejected for failed logons. */
     UNHEALTHY,
-    /** A logon of this user has failed there lately, and another host has a seat. */
+    /** A logon of this user has failed lately, this host has had failures, and another one has a seat. */
     FAILED_FOR_USER,
     /** The host may take the session, but is ranked after those that its pool keeps running, so that it can empty. */
     SURPLUS,

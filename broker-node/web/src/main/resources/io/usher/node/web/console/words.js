@@ -88,7 +88,7 @@ export const WORDS = {
     "VERDICT_USER_LIMIT": "at the user's limit in the pool",
     "VERDICT_DEMOTED": "last resort: unhealthy or recovering",
     "VERDICT_UNHEALTHY": "unhealthy",
-    "VERDICT_FAILED_FOR_USER": "this user’s logon failed there",
+    "VERDICT_FAILED_FOR_USER": "has had failures; skipped after this user’s failed logon",
     "VERDICT_AWAITED": "reserved for users in the queue",
     "VERDICT_BOUND": "assigned to another user or device",
     "VERDICT_OCCUPIED": "in use by another user",

@@ -232,7 +232,7 @@ public final class DecisionText {
                         ? "chosen as a last resort: no healthy host has a seat"
                         : "last resort: it is unhealthy or recovering";
             case VERDICT_UNHEALTHY -> "logons fail on it";
-            case VERDICT_FAILED_FOR_USER -> "a logon of this user has failed there";
+            case VERDICT_FAILED_FOR_USER -> "has had failures; skipped after this user's failed logon";
             case VERDICT_LOST -> "not responding";
             case VERDICT_DISABLED -> "refuses all logons";
             case VERDICT_DRAINING -> "accepts reconnects only";
