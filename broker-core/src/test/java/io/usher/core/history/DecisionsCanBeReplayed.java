@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.BalancingMethod;
+import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
+import io.usher.core.model.session.PoolFinding;
 import io.usher.core.model.session.ScoreTerms;
 import io.usher.core.model.session.Verdict;
 import java.util.Comparator;
@@ -37,7 +39,7 @@ final class DecisionsCanBeReplayed implements Invariant {
                 assertThat(decision.chosen()).isEmpty();
             } else {
                 assertThat(decision.rule()).as("%s", decision).isIn(rules(decision));
-                assertThat(decision.chosen()).as("%s", decision).isEqualTo(chosen(decision));
+                assertThat(decision.chosen()).as("%s", decision).isEqualTo(chosen(t, decision));
                 checkScores(decision);
             }
         }
@@ -68,17 +70,24 @@ final class DecisionsCanBeReplayed implements Invariant {
         return isPlaceable ? List.of(DecisionRule.PLACED) : List.of(DecisionRule.NO_SEAT, DecisionRule.QUEUED);
     }
 
-    /** By verdict, then by score, then by name; a pool that goes round says its order itself. */
-    private static Optional<HostId> chosen(Decision decision) {
+    /**
+     * By verdict, then by the order of pools, then by score, then by name; a pool that goes round says its order
+     * itself.
+     */
+    private static Optional<HostId> chosen(Transition t, Decision decision) {
         List<CandidateVerdict> placeable = decision.candidates().stream()
                 .filter(candidate -> isPlaceable(candidate.verdict()))
                 .toList();
         if (decision.method().equals(Optional.of(BalancingMethod.ROUND_ROBIN))) {
             return placeable.stream().findFirst().map(CandidateVerdict::host);
         }
+        List<PoolId> pools = decision.pools().stream().map(PoolFinding::pool).toList();
         return placeable.stream()
                 .min(Comparator.<CandidateVerdict>comparingInt(
                                 candidate -> NaivePlacement.BEST_FIRST.indexOf(candidate.verdict()))
+                        .thenComparingInt(candidate -> pools.indexOf(Transition.host(t.before(), candidate.host())
+                                .orElseThrow()
+                                .pool()))
                         .thenComparingLong(CandidateVerdict::score)
                         .thenComparing(CandidateVerdict::host))
                 .map(CandidateVerdict::host);

@@ -27,11 +27,11 @@ final class DecisionsTellEverything implements Invariant {
         for (DecisionRecorded recorded : t.events(DecisionRecorded.class)) {
             Decision decision = recorded.decision();
             assertThat(decision.position()).isEqualTo(t.step().position());
-            if (Set.of(DecisionRule.PLACED, DecisionRule.NO_SEAT, DecisionRule.QUEUED)
+            if (isOfOwnHost(decision)) {
+                checkOwnHost(t, decision);
+            } else if (Set.of(DecisionRule.PLACED, DecisionRule.NO_SEAT, DecisionRule.QUEUED)
                     .contains(decision.rule())) {
                 check(t, decision);
-            } else if (isOfOwnHost(decision)) {
-                checkOwnHost(t, decision);
             } else {
                 assertThat(decision.candidates()).isEmpty();
                 assertThat(decision.pools()).isEmpty();
@@ -40,7 +40,11 @@ final class DecisionsTellEverything implements Invariant {
     }
 
     private static boolean isOfOwnHost(Decision decision) {
-        return decision.rule() == DecisionRule.DEDICATED || decision.rule() == DecisionRule.BOUND_HOST_UNAVAILABLE;
+        boolean awaitsOwnMachine =
+                decision.rule() == DecisionRule.QUEUED && decision.method().isEmpty();
+        return awaitsOwnMachine
+                || decision.rule() == DecisionRule.DEDICATED
+                || decision.rule() == DecisionRule.BOUND_HOST_UNAVAILABLE;
     }
 
     private static void checkOwnHost(Transition t, Decision decision) {

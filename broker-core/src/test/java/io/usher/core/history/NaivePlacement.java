@@ -245,7 +245,7 @@ final class NaivePlacement {
             return 1_000L * host.status().load().processors();
         }
         return counter.equals(HostCounter.MEMORY)
-                ? host.status().load().memoryTotalBytes() / 1_024_000
+                ? Math.min(host.status().load().memoryTotalBytes(), 1L << 48) / 1_024_000
                 : Recount.seats(image, host);
     }
 
