@@ -9,6 +9,7 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.PermitPowerCall;
+import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.power.PowerAction;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,16 @@ class PowerFailureTest {
         farm.guest("p1").fallSilent();
 
         assertThat(farm.logOn(1, "p")).containsOnly("p1");
+    }
+
+    @Test
+    void aLostHostIsStartedForUsersWhoLandOnABrokenOne() {
+        farm.pool("p", 2, "power={autoscale=true minHosts=2}").logOn(1, "p");
+        farm.guest("p1").crash();
+        farm.guest("p1").fallSilent();
+        farm.guest("p2").breakDown(HealthCause.DISK);
+
+        assertThat(farm.settle().logOn(2, "p")).containsExactly("p2", "p1");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.pool.BalancingMethod;
+import io.usher.core.model.session.Session;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,19 @@ class PowerPlacementTest {
 
         assertThat(farm.settle().states()).containsExactly(OFF, ON);
         assertThat(farm.logOn(12, "p")).containsOnly("p2");
+    }
+
+    @Test
+    void aFailedLogonOnTheOnlyRunningHostStartsOneMoreForAWhile() {
+        farm.pool("p", 3, "power={autoscale=true stopDelay=0s minHosts=1}")
+                .settle()
+                .click("anna", "p");
+        Session failed = List.copyOf(farm.view().sessions()).get(0);
+        farm.accept("ReportLogon session=" + failed.id() + " fence="
+                + failed.grant().fence().position() + " outcome=NO_DESKTOP");
+
+        assertThat(farm.settle().states()).containsExactly(ON, ON, OFF);
+        assertThat(farm.after(ofHours(1)).settle().states()).containsOnlyOnce(ON);
     }
 
     @Test

@@ -147,6 +147,7 @@ final class PoolPlan {
         if (policy.autoscale()) {
             minimum = Math.max(
                     Math.max(minimum, policy.minHosts()), policy.timetable().minimumAt(localTime, view.featureLevel()));
+            minimum = Math.max(minimum, needsAlternative() ? 2 : 0);
             spareSeats = Math.max(policy.spareSeats(), needsRelief() ? 1 : 0);
             if (!hasCommonFault() || needsRelief()) {
                 scaleUp(minimum, spareSeats);
@@ -166,6 +167,16 @@ final class PoolPlan {
     private boolean needsRelief() {
         return hosts.values().stream()
                 .anyMatch(host -> rules.isSaturated(host) || (failsOpen && isUnhealthy(host) && taken(host) > 0));
+    }
+
+    /**
+     * A user who got no desktop needs a second host to try, long before enough others have failed to eject the first.
+     */
+    private boolean needsAlternative() {
+        return !settings.dedication().isOn()
+                && hosts.values().stream()
+                        .anyMatch(host -> host.isOpen()
+                                && !host.health().logons().failedUsers().isEmpty());
     }
 
     /** A dead file server must not start every machine in turn while no user needs one. */
@@ -196,6 +207,9 @@ final class PoolPlan {
             }
             start(next.get(), PowerCause.SPARE_SEATS);
             spare += rules.seats(host(next.get()));
+        }
+        if (spare == 0 && needsRelief()) {
+            start(host -> rules.seats(host) > 0 || rules.needsRecovery(host), PowerCause.DEMAND);
         }
     }
 

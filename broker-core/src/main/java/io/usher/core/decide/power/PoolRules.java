@@ -182,8 +182,10 @@ final class PoolRules {
             return false;
         }
         PowerFailure failure = power.failure().orElseThrow();
-        boolean isShortened =
-                isRevised && (!view.queueOf(pool.id()).isEmpty() || drivers.hasWorkedAfter(host, failure.time()));
+        boolean isShortened = isRevised
+                && (!view.queueOf(pool.id()).isEmpty()
+                        || view.failsOpen(pool)
+                        || drivers.hasWorkedAfter(host, failure.time()));
         return !isShortened || failure.shortestPauseEnds().isAfter(now);
     }
 
