@@ -51,6 +51,7 @@ final class MetricsPage {
             | `outcome` of calls and streams | The gRPC status in lower case, such as `ok` or `not_found`. |
             | `outcome` of commands | `done`, `refused` by a rule, or why there was no result, such as `no_primary`. |
             | `outcome` of logons | `succeeded`, `unreachable`, `no_response`, `no_desktop` or `denied`. |
+            | `cause` | The first [problem of a host](../host-health.md), such as `disk` or `unreachable`. |
             | `peer` | The id of another broker. |
             | `listen`, `resource` | A port of the gateway, and the resource that it publishes. |
             | `reason` | Why an [RDP connection](errors.md#rdp-connections) was refused. |

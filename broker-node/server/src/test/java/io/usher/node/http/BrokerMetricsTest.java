@@ -6,14 +6,31 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreatePool;
+import io.usher.core.command.FoundSite;
+import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
+import io.usher.core.command.RegisterHost;
+import io.usher.core.command.ReportInventory;
+import io.usher.core.command.ReportLogon;
 import io.usher.core.command.UpdateBroker;
+import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerSettings;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.health.LogonOutcome;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.SessionId;
 import io.usher.node.api.call.ClockCheck;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
@@ -62,14 +79,38 @@ public class BrokerMetricsTest {
                 .contains("usher_disabled 1.0\n");
     }
 
+    @Test
+    void namesUnhealthyHostsAndLogonTimes() throws IOException {
+        assertThat(tellOfPrimary())
+                .contains("usher_host_unhealthy{cause=\"unreachable\",host=\"h1\",pool=\"office\"} 1.0")
+                .contains("usher_host_logon_seconds{host=\"h1\",pool=\"office\"} 1.5");
+    }
+
     /** All metrics that there are, as the primary of a site with another broker and a pool tells them. */
     public static String tellOfPrimary() throws IOException {
-        return tell(Role.PRIMARY);
+        return tell(Role.PRIMARY, unreachableHost());
     }
 
     /** The same, before they are written as text. */
     public static MetricSnapshots metricsOfPrimary() {
-        return collect(Role.PRIMARY);
+        return collect(Role.PRIMARY, unreachableHost());
+    }
+
+    /** The session is adopted, so that the site needs no resource. */
+    private static Command[] unreachableHost() {
+        HostId host = new HostId("h1");
+        LogPosition adopted = new LogPosition(5, 0);
+        SessionId session = new SessionId(adopted.derived(1));
+        InventoryEntry entry = new InventoryEntry("10", Optional.empty(), new UserName("anna"), ObservedState.ACTIVE);
+        return new Command[] {
+            new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS),
+            new RaiseFeatureLevel(FeatureLevel.HEALTH),
+            new RegisterHost(host, new PoolId("office"), "agent", "h1:3389", HostSettings.DEFAULTS),
+            new ReportInventory(host, new HostIncarnation(new LogPosition(4, 0)), 1, LogPosition.NONE, List.of(entry)),
+            new ReportLogon(
+                    session, new Fence(adopted), LogonOutcome.SUCCEEDED, "", Optional.of(Duration.ofMillis(1_500))),
+            new ReportLogon(session, new Fence(adopted), LogonOutcome.UNREACHABLE, "", Optional.empty())
+        };
     }
 
     private static String tell(Role role, Command... commands) throws IOException {
