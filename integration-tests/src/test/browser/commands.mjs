@@ -3,8 +3,13 @@ import assert from "node:assert/strict";
 import { site } from "./portal-steps.mjs";
 
 export async function usher(...words) {
+  return JSON.parse(await usherText(...words) || "{}");
+}
+
+// For a command that also prints advice.
+export async function usherText(...words) {
   const response = await fetch(site.commands, { method: "POST", body: JSON.stringify(words) });
   const printed = await response.text();
   assert.ok(response.ok, printed);
-  return JSON.parse(printed || "{}");
+  return printed;
 }

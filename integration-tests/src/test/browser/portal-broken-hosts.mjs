@@ -1,8 +1,8 @@
 // h1 breaks in several ways, and is repaired: BrokenHostStories.
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { usher } from "./commands.mjs";
-import { output, processes, restartAgent, start } from "./lab-hosts.mjs";
+import { usher, usherText } from "./commands.mjs";
+import { output, processes, restartAgent,  start } from "./lab-hosts.mjs";
 import { awaitTerminal, run } from "./portal-desktop-steps.mjs";
 import { inChromium, play } from "./portal-lab.mjs";
 import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
@@ -13,8 +13,9 @@ const listedH1 = async () => (await usher("host", "list")).hosts.find(({ name })
 const sessionsOf = async (user) => (await usher("session", "list", `--user=${user}`)).sessions;
 const awaitRepair = () => until("h1 is back", async () => (await listedH1()).health.state !== "STATE_UNHEALTHY");
 
+// The daemon is older than its children of the same name.
 async function kill(program) {
-  await onH1(`kill -KILL ${(await processes(h1, "root", program)).map(({ pid }) => pid).join(" ")}`);
+  await onH1(`kill -KILL ${(await processes(h1, "root", program))[0].pid}`);
 }
 
 async function restart(program) {
@@ -45,9 +46,9 @@ async function signedIn(browser, user) {
   return page;
 }
 
-async function click(page) {
+async function click(page, name = "Office desktop") {
   await page.goto(site.portal);
-  await page.getByRole("link", { name: "Office desktop" }).click();
+  await page.getByRole("link", { name }).click();
 }
 
 // The host breaks right after bob's assignment, before any check could have kept him away.
@@ -59,25 +60,51 @@ async function landOnH2(page, cause, damage) {
   assert.equal((await sessionsOf("bob"))[0].host, "hosts/h1");
   await usher("host", "enable", "h2");
   await damage?.();
-  await step(`${cause}: from the assignment to h1 to the terminal on h2`, async () => {
+  await step(`${cause || "checks pass"}: from the assignment to h1 to the terminal on h2`, async () => {
     await route.fulfill({ response });
     await awaitTerminal(page);
   });
   assert.equal(await run(page, "bob", "hostname"), "h2");
   const seen = await seenOn(page);
-  await until(`h1 is listed with ${cause}`, async () =>
-    (await listedH1()).health.problems.some((problem) => problem.cause === cause));
+  await until(`h1 is listed with "${cause}"`, async () =>
+    `${(await listedH1()).health.problems.map((problem) => problem.cause)}` === cause);
   await usher("host", "drain", "h2");
-  await page.goto(site.portal);
-  await usher("session", "reset", "--yes", (await sessionsOf("bob"))[0].name.replace("sessions/", ""));
-  await until("bob has no session", async () => (await sessionsOf("bob")).length === 0);
+  await endSession(page, "bob");
   return seen;
 }
 
-async function killSessionManager(bob) {
+async function endSession(page, user) {
+  await page.goto(site.portal);
+  await usher("session", "reset", "--yes", `--user=${user}`);
+  await until(`${user} has no session`, async () => (await sessionsOf(user)).length === 0);
+}
+
+async function openCalculator(alice) {
+  await click(alice, "Calculator");
+  await until("the calculator runs", async () => (await sessionsOf("alice")).some(({ state, runningResources }) =>
+    state === "STATE_ACTIVE" && `${runningResources}` === "resources/calc"));
+  await alice.locator("#curtain").waitFor({ state: "hidden" });
+}
+
+async function killSessionManager(alice, bob) {
+  await openCalculator(alice);
+  await alice.goto(site.portal);
   assert.deepEqual(await landOnH2(bob, "CAUSE_SESSION_MANAGER_DOWN", () => kill("xrdp-sesman")), ["Connecting…", ""]);
+  await assert.rejects(usher("host", "check", "h1"), /xrdp-sesman/);
   await restart("xrdp-sesman");
   await awaitRepair();
+  await step("after the restart of sesman her application opens, and no desktop", () => openCalculator(alice));
+  assert.deepEqual(await processes(h1, "alice", "xterm"), []);
+  await endSession(alice, "alice");
+  for (const { pid } of await processes(h1, "alice", "Xorg")) {
+    await onH1(`kill ${pid}`);
+  }
+}
+
+async function breakDesktop(bob) {
+  const seen = await landOnH2(bob, "", () => onH1("sed -i '1a exit 1' /etc/xrdp/startwm.sh"));
+  assert.deepEqual(new Set(seen), new Set(["Connecting…", ""]));
+  await onH1("sed -i 2d /etc/xrdp/startwm.sh");
 }
 
 // The lab's homes are elsewhere, and its desktop writes nothing, so it gets a first line that does.
@@ -149,7 +176,9 @@ async function stopXrdp(alice, bob) {
 await play({
   brokenHosts: inChromium(async (browser) => {
     const [alice, bob] = [await signedIn(browser, "alice"), await signedIn(browser, "bob")];
-    await killSessionManager(bob);
+    assert.match(await usherText("host", "check", "h1"), /agent version.*xrdp version.*sound.*files.*screen sharing/s);
+    await killSessionManager(alice, bob);
+    await breakDesktop(bob);
     await fillHome(bob);
     await filterPort(bob);
     await refusePassword(alice);

@@ -6,6 +6,10 @@ import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.agent.Entry;
+import io.usher.node.agent.health.CheckResult;
+import io.usher.node.agent.health.HealthCheck;
+import io.usher.node.agent.health.HealthMonitor;
+import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.load.UnknownLoadSource;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.logon.SessionHostCertificate;
@@ -19,6 +23,7 @@ import io.usher.node.rdp.HostRouter;
 import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.wire.BrokerConnections;
+import io.usher.proto.v1.HealthProblem;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,6 +52,8 @@ final class ProxiedHost implements AutoCloseable {
             AgentSettings.Timing.DEFAULT.inventory());
     /** Consecutive failed probes after which the gateway stops proxying the host, so that it becomes lost. */
     private static final int MAX_SILENCES = 3;
+
+    private static final int UNHEALTHY_SILENCES = 2;
 
     private final ListedHost listed;
     private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
@@ -94,9 +101,26 @@ final class ProxiedHost implements AutoCloseable {
                         agentCheck.isPresent() ? agentCheck.get() : new UnknownLoadSource(),
                         surroundings.clock(),
                         surroundings.connections(),
-                        new AgentQuestions(Optional.of(logons), Optional.empty())),
+                        new AgentQuestions(
+                                Optional.of(logons),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(checks(surroundings.clock())))),
                 surroundings.threads());
         this.router = new HostRouter(unresolved(listed), new Entrance(), TIMEOUT);
+    }
+
+    /** Reads the results of {@link #look}, so that the host gets no further probes. */
+    private HostChecks checks(BootClock clock) {
+        CheckResult silent = CheckResult.failed(
+                HealthProblem.Cause.CAUSE_RDP_SERVER_UNRESPONSIVE,
+                "the RDP server at " + listed.address() + " does not respond");
+        HealthCheck check = new HealthCheck(
+                "RDP server",
+                TIMEOUT,
+                silent,
+                () -> silences.get() < UNHEALTHY_SILENCES ? CheckResult.passed("responds") : silent);
+        return new HostChecks(new HealthMonitor(List.of(check), clock), List::of);
     }
 
     /** Returns the name of the host in tickets. */
