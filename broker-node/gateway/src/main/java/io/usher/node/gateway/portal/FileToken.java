@@ -71,7 +71,7 @@ final class FileToken {
 
     /** Whether the session got as far as a desktop, and this file was the last to ask for it. */
     boolean owns(Session session) {
-        return !session.getHostKey().isEmpty() && session.getRequestId().startsWith(id());
+        return LaunchState.hasStarted(session) && session.getRequestId().startsWith(id());
     }
 
     /** Repeats the request of the download. */

@@ -56,7 +56,7 @@ final class HostPassword {
     private static boolean applies(JsonObject kept, Session session, PrepareLogonResponse host) {
         return session.getPool().equals(kept.getString("pool"))
                 && (host.getOneTimePassword().isEmpty()
-                        || session.getHostKey().isEmpty()
+                        || !LaunchState.hasStarted(session)
                         || session.getName().equals(kept.getString("session")));
     }
 }

@@ -197,7 +197,7 @@ final class LaunchRoutes {
                 session.getRunningResourcesList().stream().map(Catalog::id).toList();
         return new JsonObject()
                 .put("state", LaunchState.of(launch, found).word())
-                .put("started", !session.getHostKey().isEmpty())
+                .put("started", LaunchState.hasStarted(session))
                 .put("running", new JsonArray(running))
                 .put("failedFence", session.getLaunchFailure().getFence());
     }

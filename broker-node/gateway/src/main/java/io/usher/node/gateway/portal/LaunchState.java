@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.grpc.Status;
 import io.usher.client.SiteClient;
+import io.usher.core.model.host.InventoryEntry;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.Session;
@@ -46,7 +47,7 @@ enum LaunchState {
 
     static LaunchState of(Launch launch, Session session) {
         if (session.getState() == Session.State.STATE_ENDED) {
-            return session.getHostKey().isEmpty() ? NOT_STARTED : ENDED;
+            return hasStarted(session) ? ENDED : NOT_STARTED;
         }
         if (session.getState() == Session.State.STATE_LOST) {
             return HOST_LOST;
@@ -62,6 +63,11 @@ enum LaunchState {
             return PENDING;
         }
         return session.getState() == Session.State.STATE_DISCONNECTED ? DISCONNECTED : CONNECTED;
+    }
+
+    /** Whether the session got as far as a desktop. A user at the logon window has only a provisional key. */
+    static boolean hasStarted(Session session) {
+        return !session.getHostKey().isEmpty() && !session.getHostKey().startsWith(InventoryEntry.ARRIVING_KEY);
     }
 
     String word() {

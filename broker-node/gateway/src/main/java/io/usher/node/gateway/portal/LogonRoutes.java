@@ -46,7 +46,7 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
                     .map(response -> new JsonObject()
                             .put("released", response.getReleased())
                             .put("denied", response.getDenied())
-                            .put("started", !found.get().getHostKey().isEmpty())
+                            .put("started", LaunchState.hasStarted(found.get()))
                             .put("cause", cause(response.getCause())));
         });
     }
@@ -88,7 +88,7 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
             throw PortalException.malformed("a positive integer in the field milliseconds");
         }
         return LaunchState.session(launch, exchange, brokers).compose(found -> {
-            boolean hasStarted = found.filter(session -> !session.getHostKey().isEmpty() && !hasFailed(launch, session))
+            boolean hasStarted = found.filter(session -> LaunchState.hasStarted(session) && !hasFailed(launch, session))
                     .isPresent();
             return launch.isNew() && hasStarted
                     ? exchange.after(reports.succeeded(launch.session(), launch.fence(), Duration.ofMillis(millis)))

@@ -113,7 +113,7 @@ class FailedLogonTest {
     @CsvSource({
         "11, RULE_PLACED, xrdp-10, '', SUCCEEDED",
         "12, RULE_RECONNECTED, xrdp-10, '', ''",
-        "13, RULE_PLACED, '', '', ''",
+        "13, RULE_PLACED, arriving-s-1-0, '', ''",
         "14, RULE_PLACED, xrdp-10, 14, ''"
     })
     void onlyANewDesktopCountsAsASuccessAndOnlyOnce(

@@ -20,6 +20,7 @@ class LaunchStateTest {
             ENDING       | state: STATE_ACTIVE fence: '7' pending_action: ACTION_LOG_OFF
             ENDED        | state: STATE_ENDED fence: '7' host_key: 'xrdp-10'
             NOT_STARTED  | state: STATE_ENDED fence: '7'
+            NOT_STARTED  | state: STATE_ENDED fence: '7' host_key: 'arriving-s-7-0'
             HOST_LOST    | state: STATE_LOST fence: '7'
             """)
     void followsFromTheSession(LaunchState expected, String session) throws TextFormat.ParseException {
