@@ -17,6 +17,7 @@ import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -53,7 +54,7 @@ final class PoolPlan {
 
     private final SortedSet<HostId> awaited = new TreeSet<>();
     private final SortedMap<UserName, HostId> seated;
-    private boolean hasDemand;
+    private final List<Demand> demands = new ArrayList<>();
 
     PoolPlan(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
         this.view = view;
@@ -87,7 +88,7 @@ final class PoolPlan {
 
     /** Reserves a seat on a host that runs or is starting. */
     Optional<HostId> seat(Demand demand) {
-        hasDemand = true;
+        demands.add(demand);
         HostId shared = seated.get(demand.user());
         if (shared != null && settings.sessions().oneSessionPerUser()) {
             return Optional.of(shared);
@@ -257,7 +258,7 @@ final class PoolPlan {
             }
         }
         // While the pool is short of hosts, an unhealthy one would only be started again; running, it can recover.
-        if (!hasDemand && open.size() >= minimum && spare >= spareSeats) {
+        if (demands.isEmpty() && open.size() >= minimum && spare >= spareSeats) {
             hosts.values().stream()
                     .filter(host -> isUnhealthy(host) && rules.mayStop(host) && !awaited.contains(host.id()))
                     .forEach(host -> idle.add(host.id()));
