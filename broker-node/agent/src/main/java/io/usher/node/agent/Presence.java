@@ -154,11 +154,7 @@ final class Presence {
 
     /** Whether xrdp would start a second desktop instead of reconnecting the user to that of the session. */
     boolean isOrphaned(SessionId session, XrdpStatus xrdp) {
-        return !xrdp.orphanedDisplays().isEmpty()
-                && desktop(AgentResourceNames.session(session))
-                        .flatMap(ObservedSession::display)
-                        .filter(display -> xrdp.orphanedDisplays().contains(display.number()))
-                        .isPresent();
+        return xrdp.orphans().keySet().stream().map(sessionOfKey::get).anyMatch(session::equals);
     }
 
     /** The same as {@link #closeArrivingClients} for the desktop with this key. */

@@ -7,7 +7,6 @@ import io.usher.core.model.security.UserName;
 import io.usher.node.agent.health.CheckResult;
 import io.usher.node.agent.health.HealthCheck;
 import io.usher.node.agent.session.SessionSourceException;
-import io.usher.node.agent.session.XDisplay;
 import io.usher.node.agent.session.XrdpStatus;
 import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
@@ -15,9 +14,7 @@ import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.PrepareLogonRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -52,7 +49,7 @@ class AgentHealthTest {
     void checksAgainWhenADaemonChangesAndClosesThePortalThatWaitsInVain() {
         CompletableFuture<Void> closed = logOnFromPortal();
         result = DOWN;
-        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), false, List.of(), Map.of(), Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), false, Map.of(), Map.of(), Map.of());
 
         await().until(closed::isDone);
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_DESKTOP);
@@ -64,7 +61,7 @@ class AgentHealthTest {
     @Test
     void closesAPortalWhosePasswordIsRefused() {
         CompletableFuture<Void> closed = logOnFromPortal();
-        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(), ALICE_FROM_NOW_ON, Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), ALICE_FROM_NOW_ON, Map.of());
 
         await().until(closed::isDone);
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED);
@@ -72,7 +69,7 @@ class AgentHealthTest {
 
     @Test
     void letsTheUserOfAnRdpClientTypeAgainAndReportsTheDesktopThatLasts() {
-        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(), ALICE_FROM_NOW_ON, Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), ALICE_FROM_NOW_ON, Map.of());
         CompletableFuture<Void> closed = logOn();
         awaitObservations();
         fixture.sessions.arrive(new UserName("alice"));
@@ -94,8 +91,8 @@ class AgentHealthTest {
     void admitsNoSecondClientToADesktopThatOutlivedItsSessionManager() throws SessionSourceException {
         var unused = logOn();
         fixture.sessions.arrive(new UserName("alice"));
-        fixture.displays.put(fixture.sessions.keys().get(0), new XDisplay(10, Duration.ZERO, Optional.empty()));
-        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, List.of(10), Map.of(), Map.of());
+        fixture.xrdpStatus =
+                new XrdpStatus(Set.of(), true, Map.of(fixture.sessions.keys().get(0), 10), Map.of(), Map.of());
         awaitObservations();
 
         assertThat(fixture.admit(AgentFixture.ticket(101))).isEqualTo(new Entry.Denied("desktop_orphaned"));

@@ -29,7 +29,8 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                                 "with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp")),
                 feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
                 feature("screen sharing", sharingProblem())));
-        List<Integer> orphans = sessions.xrdp().orphanedDisplays();
+        List<Integer> orphans =
+                sessions.xrdp().orphans().values().stream().sorted().toList();
         if (!orphans.isEmpty()) {
             steps.add(HostChecks.warning(
                     "desktops",

@@ -56,7 +56,7 @@ final class XrdpProcesses {
         return session != null && !parentName(session).equals(SESSION_MANAGER);
     }
 
-    XrdpStatus status(List<Integer> orphanedDisplays, SesmanLog log) {
+    XrdpStatus status(Map<String, Integer> orphans, SesmanLog log) {
         Set<Long> sessions = xServers().stream().map(HostProcess::parent).collect(Collectors.toSet());
         List<HostProcess> daemons = all.stream()
                 .filter(process ->
@@ -66,7 +66,7 @@ final class XrdpProcesses {
         return new XrdpStatus(
                 daemons.stream().map(HostProcess::pid).collect(Collectors.toSet()),
                 daemons.stream().anyMatch(process -> process.name().equals(SESSION_MANAGER)),
-                orphanedDisplays,
+                orphans,
                 log.denied(),
                 log.failed());
     }

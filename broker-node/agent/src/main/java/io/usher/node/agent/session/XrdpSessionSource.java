@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,7 +85,7 @@ public final class XrdpSessionSource implements SessionSource {
             Set<Integer> attached = DisplaySockets.attached(network("unix"));
             XrdpProcesses roles = new XrdpProcesses(all);
             List<Desktop> desktops = desktops(roles, processes::inFull);
-            List<Integer> orphaned = orphanedDisplays(desktops, roles);
+            Map<String, Integer> orphaned = orphans(desktops, roles);
             status = roles.status(orphaned, log);
             // On a busy host this table is long, and there is usually no desktop of VNC.
             Set<Integer> attachedByVnc = desktops.stream().anyMatch(Desktop::isOfVnc)
@@ -95,7 +96,7 @@ public final class XrdpSessionSource implements SessionSource {
                 boolean isAttached = attached.contains(desktop.display())
                         || (desktop.isOfVnc() && attachedByVnc.contains(desktop.display()));
                 // No client can get back to it, so its user needs a new session.
-                if (isAttached || !orphaned.contains(desktop.display())) {
+                if (isAttached || !orphaned.containsKey(desktop.key())) {
                     sessions.add(observed(desktop, isAttached));
                 }
             }
@@ -107,18 +108,18 @@ public final class XrdpSessionSource implements SessionSource {
         }
     }
 
-    private List<Integer> orphanedDisplays(List<Desktop> desktops, XrdpProcesses roles) {
-        List<Integer> displays = desktops.stream()
+    /** By key, since any user can start a process that claims the display of a colleague. */
+    private Map<String, Integer> orphans(List<Desktop> desktops, XrdpProcesses roles) {
+        Map<String, Integer> orphans = desktops.stream()
                 .filter(desktop -> roles.isOrphaned(desktop.server()))
-                .map(Desktop::display)
-                .toList();
-        if (displays.isEmpty() || SesmanFile.isRestartable()) {
-            return List.of();
+                .collect(Collectors.toMap(Desktop::key, Desktop::display, (first, same) -> first));
+        if (orphans.isEmpty() || SesmanFile.isRestartable()) {
+            return Map.of();
         }
-        if (!status.orphanedDisplays().containsAll(displays)) {
-            LOG.warn("xrdp-sesman has ended: the desktops on displays={} run on, but users cannot reconnect", displays);
+        if (!status.orphans().keySet().containsAll(orphans.keySet())) {
+            LOG.warn("xrdp-sesman has ended: users cannot reconnect to the desktops on displays={}", orphans.values());
         }
-        return displays;
+        return orphans;
     }
 
     @Override

@@ -86,9 +86,17 @@ class XrdpSessionSourceTest {
         process(80, 1, "xrdp-sesexec", 82_000);
 
         assertThat(source.observe()).extracting(ObservedSession::key).containsExactly("xrdp-10-81354");
-        assertThat(source.xrdp().orphanedDisplays()).containsExactly(10, 11);
+        assertThat(source.xrdp().orphans().values()).containsExactlyInAnyOrder(10, 11);
         assertThat(source.xrdp().hasSessionManager()).isFalse();
         assertThat(signals).isEmpty();
+    }
+
+    @Test
+    void keepsADesktopWhoseDisplayAnotherProcessClaims() throws Exception {
+        process(200, 75, "xrdp-sesexec", 85_000);
+        process(201, 200, "Xorg", 85_001, "Xorg", ":11");
+
+        assertThat(source.observe()).extracting(ObservedSession::key).containsExactly("xrdp-10-81354", "xrdp-11-82020");
     }
 
     @Test
