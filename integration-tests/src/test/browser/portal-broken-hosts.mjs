@@ -145,8 +145,7 @@ async function refusePassword(alice) {
     await alice.waitForURL("**/desktop.html?*");
     await awaitTerminal(alice);
   });
-  await alice.waitForResponse("**/api/logon-succeeded");
-  assert.ok((await listedH1()).health.logonDuration);
+  await until("h1 has a logon time", async () => (await listedH1()).health.logonDuration);
   await onH1("umount --lazy /etc/shadow; rm /tmp/shadow");
 }
 

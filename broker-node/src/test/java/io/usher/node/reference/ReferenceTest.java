@@ -20,7 +20,7 @@ class ReferenceTest {
 
     /** The first string passed to one of the methods and constructors that refuse a client or end its connection. */
     private static final Pattern REASON_IN_SOURCE =
-            Pattern.compile("\\b(?:away|Away|turnAway|close|end|broke|PortalException|RelayException)\\("
+            Pattern.compile("\\b(?:away|Away|turnAway|failOver|close|end|broke|PortalException|RelayException)\\("
                     + "(?:[^\"()]|\\(\\))*\"([a-z_]+)\"");
 
     private static final Pattern REASON_IN_PAGE = Pattern.compile("(?m)^\\| `([a-z_]+)`");

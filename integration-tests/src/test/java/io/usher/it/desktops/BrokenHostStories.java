@@ -1,6 +1,7 @@
 package io.usher.it.desktops;
 
 import io.usher.it.browser.BrowserScript;
+import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +30,9 @@ class BrokenHostStories {
         BrowserScript.assumeTools();
     }
 
+    /** It leaves h1 recovering, which would change where later stories are placed. */
     @Test
+    @Destructive
     void theSameClickLandsOnAnotherHostOrSaysWhyNot() throws IOException {
         // With a full backlog, Linux drops further connection requests like a firewall.
         try (ServerSocket filtered = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -50,6 +50,9 @@ export async function obtainSeat(opening) {
       // After an interruption no position is shown, and the gateway tells it at once.
       answer = await insist(() =>
         watchedCall("wait", attempts++ ? { ...answer, position: UNKNOWN_POSITION } : answer, PATIENCE));
+      if (!answer.place) {
+        showProgress(text("connecting"));
+      }
     }
     opening.assigned(answer);
     return { ...answer, kind, queued: performance.now() - answered };
