@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param gateway name of this gateway, for filtering rules
  */
-record Assigner(SiteClient brokers, String gateway, SessionReachability reachability, LogonReports reports) {
+public record Assigner(SiteClient brokers, String gateway, SessionReachability reachability, LogonReports reports) {
 
     /** Adds to a request who asks, and from where, and sends it. */
     CompletionStage<AssignSessionResponse> assign(

@@ -2,8 +2,6 @@ package io.usher.node.gateway.portal;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
-import io.usher.node.gateway.LogonReports;
-import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.http.BrowserRules;
@@ -75,18 +73,10 @@ public final class Portal implements AutoCloseable {
     /**
      * Starts a portal.
      *
-     * @param gateway name of the gateway
      * @param registry gets the portal's metrics
      * @throws IOException if a file of the configuration cannot be used
      */
-    public static Portal open(
-            PortalConfig config,
-            String gateway,
-            SiteClient brokers,
-            SessionReachability reachability,
-            LogonReports reports,
-            PrometheusRegistry registry)
-            throws IOException {
+    public static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry) throws IOException {
         Optional<PortalTls> tls = config.tls().isPresent()
                 ? Optional.of(new PortalTls(config.tls().get()))
                 : Optional.empty();
@@ -104,9 +94,8 @@ public final class Portal implements AutoCloseable {
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
         Portal portal = new Portal(vertx, socket, directory, tls, config);
         PasswordChecks passwords =
-                new PasswordChecks(directory, Optional.of(brokers).filter(hosts -> config.hostAccounts()));
-        Router router =
-                portal.routes(new Assigner(brokers, gateway, reachability, reports), passwords, provider, registry);
+                new PasswordChecks(directory, Optional.of(assigner.brokers()).filter(hosts -> config.hostAccounts()));
+        Router router = portal.routes(assigner, passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
                     () -> context -> Future.all(portal.listen(router, false), portal.listen(router, true)),

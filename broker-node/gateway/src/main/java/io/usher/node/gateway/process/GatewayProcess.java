@@ -16,6 +16,7 @@ import io.usher.node.gateway.agentless.AgentlessHosts;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.config.PublishedPort;
+import io.usher.node.gateway.portal.Assigner;
 import io.usher.node.gateway.portal.Portal;
 import io.usher.node.gateway.portal.PortalRenewal;
 import io.usher.node.gateway.portal.SocketDirectory;
@@ -159,7 +160,7 @@ public final class GatewayProcess implements AutoCloseable {
     private void openPortal(PortalConfig settings, GatewayConfig config) throws IOException {
         SessionReachability reachability =
                 agentless.map(AgentlessHosts::reachability).orElse(SessionReachability.ALWAYS);
-        Portal opened = Portal.open(settings, config.name(), client, reachability, logons, registry);
+        Portal opened = Portal.open(settings, new Assigner(client, config.name(), reachability, logons), registry);
         portal = Optional.of(opened);
         Router router = settings.resource()
                 .map(resource -> router(resource, config))
