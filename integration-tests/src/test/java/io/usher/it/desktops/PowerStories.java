@@ -130,6 +130,7 @@ class PowerStories {
         site.usher("resource create on-demand --pool elastic");
         site.afterStory(() -> site.usher("resource delete on-demand --yes"));
         site.usher("host update vm1 --machine box:" + Hypervisor.CONTAINER);
+        assertThatALoginHoldsAStop(users[0]);
         // Until there is a snapshot, the driver refuses to touch the container.
         hypervisor.server().type("machinectl poweroff " + Hypervisor.CONTAINER);
         until("the container is off", () -> !hypervisor.containerRuns());
@@ -137,6 +138,16 @@ class PowerStories {
         site.usher("host stop vm1");
         site.usher("pool update elastic --auto-power true --min-running-hosts 0 --spare-seats 0 --stop-delay 1s");
         awaitOff("vm1");
+    }
+
+    /** The login goes through PAM to logind, as one by SSH or at the screen does. */
+    private void assertThatALoginHoldsAStop(LabUser user) {
+        hypervisor.typeInContainer("systemd-run --unit terminal -p PAMName=login -E XDG_SESSION_CLASS=user"
+                + " -E XDG_SESSION_TYPE=tty --uid " + user.name() + " sleep infinity");
+        until("the login is shown", () -> site.usher("host list --pool elastic").contains("(1 logged in)"));
+        assertThat(site.usher("host stop vm1 2>&1 || true")).contains("a user is logged in");
+        hypervisor.typeInContainer("loginctl terminate-user " + user.name());
+        until("the login has ended", () -> host("vm1").getLoad().getLogins() == 0);
     }
 
     /** @param line has no characters that need the shift key */
