@@ -2,10 +2,10 @@ package io.usher.node.broker;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.api.NotificationMessages;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.notice.ExternalReceivers;
 import io.usher.node.notice.NoPrimaryAlert;
-import io.usher.node.notice.NotificationMessages;
 import io.usher.node.notice.NotificationSender;
 import io.usher.node.notice.Receiver;
 import io.usher.node.notice.Script;

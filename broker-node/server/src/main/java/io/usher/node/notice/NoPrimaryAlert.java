@@ -1,5 +1,6 @@
 package io.usher.node.notice;
 
+import io.usher.node.api.NotificationMessages;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.usher.node.notice;
 
-import io.usher.node.notice.NotificationMessages.Message;
+import io.usher.node.api.NotificationMessages.Message;
 import java.util.Optional;
 
 /** Delivers notifications to people. Blocks for at most {@link #SECONDS}. */

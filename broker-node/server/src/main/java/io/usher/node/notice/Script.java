@@ -1,6 +1,6 @@
 package io.usher.node.notice;
 
-import io.usher.node.notice.NotificationMessages.Message;
+import io.usher.node.api.NotificationMessages.Message;
 import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
 import java.io.InputStream;

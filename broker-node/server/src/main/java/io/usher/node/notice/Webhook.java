@@ -1,8 +1,8 @@
 package io.usher.node.notice;
 
+import io.usher.node.api.NotificationMessages.Message;
 import io.usher.node.files.UnreadableTextException;
 import io.usher.node.files.WebhookFile;
-import io.usher.node.notice.NotificationMessages.Message;
 import io.usher.node.web.OutboundHttp;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -20,7 +20,6 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.health.HealthWarnings;
-import io.usher.node.notice.NotificationMessages;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AssignSessionRequest;

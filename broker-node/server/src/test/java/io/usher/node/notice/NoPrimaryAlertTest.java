@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
-import io.usher.node.notice.NotificationMessages.Message;
+import io.usher.node.api.NotificationMessages;
+import io.usher.node.api.NotificationMessages.Message;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

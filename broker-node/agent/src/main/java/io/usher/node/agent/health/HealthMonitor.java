@@ -1,6 +1,6 @@
 package io.usher.node.agent.health;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.core.model.health.HealthReport;
 import io.usher.node.process.BootClock;
 import io.usher.proto.v1.HealthProblem;
@@ -28,7 +28,10 @@ public final class HealthMonitor {
     /** Leaves a probe the time to report its own timeout. */
     private static final Duration OVERDUE = HealthCheck.TIMEOUT.plusSeconds(1);
 
-    static final Executor THREADS = Executors.newCachedThreadPool(new DefaultThreadFactory("health-check", true));
+    static final Executor THREADS = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
+            .setNameFormat("health-check-%d")
+            .setDaemon(true)
+            .build());
 
     private final List<Tracked> checks;
     private final BootClock clock;

@@ -35,9 +35,9 @@ final class SesmanLog {
     private static final Pattern FULL =
             Pattern.compile(BEGINNING + "max concurrent session limit exceeded\\. login for user (.+) denied");
 
-    private static final Pattern DENIED = Pattern.compile(
-            BEGINNING
-                    + "(?:AUTHFAIL: user=|Access denied for user |login denied for user )(.+?)(?: ip=.*| by your system admin)?");
+    private static final Pattern DENIED = Pattern.compile(BEGINNING
+            + "(?:AUTHFAIL: user=|Access denied for user |login denied for user )"
+            + "(.+?)(?: ip=.*| by your system admin)?");
 
     private static final Pattern NO_X_SERVER = Pattern.compile(BEGINNING
             + "(?:X server failed to start|X server -- no display in range|Timed out waiting for X server).*");

@@ -1,4 +1,4 @@
-package io.usher.node.notice;
+package io.usher.node.api;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
