@@ -86,7 +86,10 @@ class SettingsRoundTripTest {
 
     private static String usher(SampleBroker broker, long seed, String... arguments) {
         Run run = Run.in(Map.of("USHER_SERVER", broker.address()), arguments);
-        assertThat(run.err()).as("seed %d", seed).isEmpty();
+        // Random pools may have a minimum of running hosts without auto-power.
+        assertThat(run.err().lines())
+                .as("seed %d", seed)
+                .allMatch(line -> line.matches("warning: .* have no effect without auto-power; .*"));
         assertThat(run.code()).isEqualTo(ExitCode.DONE);
         return run.out();
     }

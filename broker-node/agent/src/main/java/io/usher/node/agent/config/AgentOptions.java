@@ -156,20 +156,20 @@ final class AgentOptions {
             "health.program",
             OptionTypes.COMMAND,
             "['/usr/local/bin/check-host']",
-            "Program that has to exit with 0 within 10 seconds. Otherwise the host is unhealthy and gets no new",
-            "sessions, and administrators see the first line of its output.");
+            "Program that has to exit with 0 within 10 seconds. Otherwise the host is unhealthy and",
+            "gets no new sessions, and administrators see the first line of its output.");
     static final Option<Duration> HEALTH_INTERVAL = Option.withDefault(
             "health.interval",
             OptionTypes.duration(Duration.ofSeconds(2), Duration.ofHours(1)),
             Duration.ofSeconds(30),
-            "How often health.program runs, and the RDP server and the session manager are probed. A failed",
-            "check or logon, or a restart of xrdp, runs them sooner.");
+            "How often health.program runs, and the RDP server and the session manager are probed. A",
+            "failed check or logon, or a restart of xrdp, runs them sooner.");
     static final Option<List<Path>> HEALTH_DIRECTORIES = Option.optional(
             "health.directories",
             new ListType<>(OptionTypes.DIRECTORY),
             "['/home', '/tmp']",
-            "Directories whose file systems have to respond, be writable and have free space. The default is",
-            "/home and /tmp with the source xrdp, and none otherwise.");
+            "Directories whose file systems have to respond, be writable and have free space. The",
+            "default is /home and /tmp with the source xrdp, and none otherwise.");
     static final Option<Long> HEALTH_MIN_FREE = Option.withDefault(
             "health.min-free",
             OptionTypes.bytes(0, 1L << 40),
