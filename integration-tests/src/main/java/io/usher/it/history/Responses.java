@@ -90,6 +90,7 @@ final class Responses {
         if (body instanceof Host host) {
             return host.toBuilder()
                     .clearEffectiveMaxSessions()
+                    .clearSeatCount()
                     .clearSessionCount()
                     .clearPendingCount()
                     .clearInFlightCount()

@@ -117,7 +117,7 @@ class BindingGrpcTest {
 
     private void assertEachHostShowsOneSeat() {
         assertThat(api.hosts().listHosts(ListHostsRequest.getDefaultInstance()).getHostsList())
-                .extracting(Host::getEffectiveMaxSessions)
+                .extracting(Host::getSeatCount)
                 .containsExactly(1, 1);
         assertThat(api.whatIf()
                         .forecast(ForecastRequest.newBuilder()

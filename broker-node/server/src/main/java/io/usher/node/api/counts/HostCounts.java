@@ -8,12 +8,17 @@ import io.usher.core.state.SeatUse;
 /**
  * A host with the values that follow from its pool and its sessions.
  *
- * @param maxSessions seats in effect, as its pool counts them
+ * @param maxSessions seats in effect: the host's own setting or an inherited one
+ * @param capacity seats as its pool counts them
  */
-public record HostCounts(Host host, int maxSessions, SeatCount seats) {
+public record HostCounts(Host host, int maxSessions, int capacity, SeatCount seats) {
 
     /** Reads them from the state. */
     public static HostCounts of(Host host, BrokerView view) {
-        return new HostCounts(host, (int) SeatUse.shown(view, host).seats(), view.seats(host.id()));
+        return new HostCounts(
+                host,
+                view.policyOf(host).maxSessions().value(),
+                (int) SeatUse.shown(view, host).seats(),
+                view.seats(host.id()));
     }
 }

@@ -166,6 +166,7 @@ public final class HostMapping {
     public static io.usher.proto.v1.Host toProto(HostCounts counted) {
         return toProto(counted.host()).toBuilder()
                 .setEffectiveMaxSessions(counted.maxSessions())
+                .setSeatCount(counted.capacity())
                 .setSessionCount(counted.seats().taken())
                 .setPendingCount(counted.seats().pending())
                 .setInFlightCount(counted.seats().inFlight())

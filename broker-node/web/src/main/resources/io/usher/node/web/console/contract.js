@@ -220,11 +220,11 @@ export const MESSAGES = {
   "Host": {
     "name": "text", "pool": "text", "description": "text", "weight": "number", "maxSessions": "number",
     "logonControl": "text", "state": "text", "stateTime": "time", "endpoint": "text", "incarnation": "text",
-    "load": "Load", "effectiveMaxSessions": "number", "sessionCount": "number", "pendingCount": "number",
-    "inFlightCount": "number", "etag": "text", "pendingLogonLimit": "number", "failedLogons": "number",
-    "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span", "routes": "Route[]",
-    "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag", "sessionHelperProblem": "text",
-    "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
+    "load": "Load", "effectiveMaxSessions": "number", "seatCount": "number", "sessionCount": "number",
+    "pendingCount": "number", "inFlightCount": "number", "etag": "text", "pendingLogonLimit": "number",
+    "failedLogons": "number", "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span",
+    "routes": "Route[]", "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag",
+    "sessionHelperProblem": "text", "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
   },
   "HostHealth": {
     "state": "text", "stateTime": "time", "problems": "HealthProblem[]", "retryTime": "time", "logonDuration": "span",

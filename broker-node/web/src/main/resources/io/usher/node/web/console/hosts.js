@@ -29,7 +29,7 @@ const COLUMNS = [
   { head: "State", order: "trouble", cell: condition },
   {
     head: "Sessions", order: "sessions", kind: "level",
-    cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.effectiveMaxSessions)}`]
+    cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.seatCount)}`]
   },
   { head: "CPU", order: "cpu", kind: "number", cell: cpu },
   { head: "Memory", order: "memory", kind: "number", cell: memory },
@@ -137,5 +137,5 @@ function isUp(host) {
 }
 
 function share(host) {
-  return host.effectiveMaxSessions === 0 ? 0 : host.sessionCount / host.effectiveMaxSessions;
+  return host.seatCount === 0 ? 0 : host.sessionCount / host.seatCount;
 }

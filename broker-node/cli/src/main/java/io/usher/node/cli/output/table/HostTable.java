@@ -121,7 +121,9 @@ public final class HostTable {
     }
 
     private static String sessions(Host host) {
-        return counted(host, host.getSessionCount(), "/" + host.getEffectiveMaxSessions(), PowerText.logins(host));
+        // Brokers of earlier releases send no seat count.
+        int seats = host.getSeatCount() > 0 ? host.getSeatCount() : host.getEffectiveMaxSessions();
+        return counted(host, host.getSessionCount(), "/" + seats, PowerText.logins(host));
     }
 
     /** Responses to changes carry no counts. They are recognized by zero seats, which no real host has. */
