@@ -8,7 +8,10 @@ import { editPool, timeoutText } from "./pool-form.js";
 import { editPower, powerSummary } from "./power-form.js";
 import { count, id, word } from "./words.js";
 
-/** @typedef {{ openHostCount: number, openSeatCount: number }} Counts */
+/**
+ * @typedef {{ seatCount: number, hostCount: number, lostHostCount: number, offHostCount: number,
+ *   startingHostCount: number, failedHostCount: number }} Counts
+ */
 /** @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool & Counts} Pool */
 /** @typedef {import("./pool-form.js").Defaults} Defaults */
 
@@ -79,16 +82,18 @@ function columns(defaults) {
  * @param {Pool} pool
  * @param {Defaults} defaults
  */
-function seats({ dedicated, maxSessionsPerHost, openHostCount, openSeatCount }, defaults) {
+function seats(pool, defaults) {
+  const { dedicated, maxSessionsPerHost, seatCount } = pool;
   if (dedicated === "DEDICATION_USER" || dedicated === "DEDICATION_DEVICE") {
     return "1 (dedicated)";
   }
   const limit = maxSessionsPerHost || defaults.maxSessionsPerHost;
   const setting = maxSessionsPerHost > 0 ? count(limit) : inherited(count(limit));
+  const up = pool.hostCount - pool.lostHostCount - pool.offHostCount - pool.startingHostCount - pool.failedHostCount;
   // Hosts can have their own setting, and xrdp has a limit too.
-  return openSeatCount === limit * openHostCount
+  return seatCount === limit * up
     ? setting
-    : [`${count(Math.round(openSeatCount / openHostCount))} on average`, element("small", null, "Setting: ", setting)];
+    : [`${count(Math.round(seatCount / up))} on average`, element("small", null, "Setting: ", setting)];
 }
 
 /** @param {string} value */
