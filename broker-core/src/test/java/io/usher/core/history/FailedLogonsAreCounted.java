@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Failed logons of a host are the leases that ended with nobody arrived, since the last arrival, the last start of its
  * agent, or five minutes without one; none of them from level 3 on. Three more when the host says itself that it could
- * not let somebody in, unless it reports its health.
+ * not admit a user, unless it reports its health.
  */
 final class FailedLogonsAreCounted implements Invariant {
 

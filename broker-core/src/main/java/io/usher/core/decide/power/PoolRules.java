@@ -175,7 +175,7 @@ final class PoolRules {
         return !host.status().load().equals(Load.NONE);
     }
 
-    /** A long pause would outlast the patience of waiting users, and the outage of a hypervisor. */
+    /** A long pause would keep users waiting after the outage of a hypervisor has ended. */
     private boolean isPaused(Host host, PowerAction action) {
         HostPower power = PowerChanges.power(host);
         if (!power.isPaused(action, now)) {
