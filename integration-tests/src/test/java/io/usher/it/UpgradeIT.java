@@ -22,6 +22,7 @@ import io.usher.it.traffic.SteadyCalls;
 import io.usher.it.traffic.Workload;
 import io.usher.proto.v1.BrokerServiceGrpc;
 import io.usher.proto.v1.GetSiteResponse;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PromoteBrokerRequest;
 import io.usher.proto.v1.Session;
@@ -127,6 +128,9 @@ class UpgradeIT {
 
     /** Removes the fields that the release does not have. */
     private static Message withoutNewFields(Message object, EarlierRelease earlier) {
+        if (object instanceof Host host && !earlier.level().covers(FeatureLevel.HEALTH)) {
+            return host.toBuilder().clearSeatCount().build();
+        }
         if (earlier.level().covers(FeatureLevel.LAUNCHES)) {
             return object;
         }

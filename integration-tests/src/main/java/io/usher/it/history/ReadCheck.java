@@ -73,7 +73,11 @@ final class ReadCheck {
             List<Host> expected = site.hosts().stream()
                     .sorted(Comparator.comparing(Host::getName))
                     .toList();
-            return differ(read, expected, ((ListHostsResponse) answer).getHostsList());
+            List<Host> found = ((ListHostsResponse) answer).getHostsList();
+            return differ(
+                    read,
+                    expected.stream().map(comparable).toList(),
+                    found.stream().map(comparable).toList());
         }
         return List.of();
     }
