@@ -10,7 +10,9 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
 import io.usher.proto.v1.GetClusterStatusRequest;
 import io.usher.proto.v1.GetClusterStatusResponse;
+import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.SharedAddress;
+import io.usher.proto.v1.SiteServiceGrpc;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,18 @@ public record LocalBroker(MachineFolders folders) {
                     ClusterServiceGrpc.getGetClusterStatusMethod(), GetClusterStatusRequest.getDefaultInstance());
             return status.hasSharedAddress() ? Optional.of(status.getSharedAddress()) : Optional.empty();
         }
+    }
+
+    /** The same as {@link #missing} for a first broker, which creates the site shortly after it has elected itself. */
+    Optional<String> missingForNewSite() {
+        return missing().or(() -> {
+            try (BrokerClient broker = connect()) {
+                var unused = broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance());
+                return Optional.empty();
+            } catch (CallFailedException e) {
+                return Optional.of("the broker has not created the site yet: " + e.getMessage());
+            }
+        });
     }
 
     /** What it lacks for a vote in its site; empty when it has one and follows a primary, or is the primary. */

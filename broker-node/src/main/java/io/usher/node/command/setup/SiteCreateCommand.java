@@ -87,7 +87,9 @@ public final class SiteCreateCommand extends SetupCommand {
                         surroundings().clock().instant()),
                 new PreparedStorage(folders, site, id),
                 new StartService(
-                        new MachineService(Service.BROKER, folders, programs()), "it is ready", broker::missing),
+                        new MachineService(Service.BROKER, folders, programs()),
+                        "it is ready",
+                        broker::missingForNewSite),
                 new StrictSecurity(broker),
                 new GrantedRole(broker, Role.ROLE_AGENT, "ou:agents"),
                 new GrantedRole(broker, Role.ROLE_GATEWAY, "ou:gateways"),
