@@ -74,8 +74,12 @@ python_counts() {
 # added to Maven's, for what it does not count, or counts differently.
 closing_lines() {
   local counts='^\[[A-Z]+\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$'
-  local failure='^\[ERROR\]   [A-Za-z0-9]+(Test|IT|Stories)\b'
-  grep -E "$failure|$counts" "$1" | cut -c 1-300 || true
+  local failure='^\[ERROR\]   [A-Za-z0-9]+(Test|IT|Stories)[^A-Za-z0-9]'
+  # A message may have several lines, and its first one is often only a description.
+  FAILURE="$failure" COUNTS="$counts" awk '
+    /^\[(INFO|WARNING|ERROR)\]/ { left = 0 }
+    $0 ~ ENVIRON["FAILURE"] { left = 20 }
+    left-- > 0 || $0 ~ ENVIRON["COUNTS"]' "$1" | cut -c 1-300
   { grep -E "$counts" "$1" || true; } | tr -d ',' | awk -v passed="$2" -v failed="$3" -v skipped="$4" '
     { passed += $4 - $6 - $8 - $10; failed += $6 + $8; skipped += $10 }
     END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }'
