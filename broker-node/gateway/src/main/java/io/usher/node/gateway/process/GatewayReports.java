@@ -9,8 +9,6 @@ import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.RegisterGatewayRequest;
 import io.usher.proto.v1.VirtualIpStatus.State;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -55,32 +53,24 @@ final class GatewayReports implements AutoCloseable {
         }
     }
 
-    /** Always returns, and never throws: the timer would silently make no further report. */
     private void report(boolean stopping, Duration timeout) {
-        CompletableFuture.completedFuture(description)
-                .thenApply(own -> RegisterGatewayRequest.newBuilder()
-                        .setGateway(own.read())
-                        .setStopping(stopping)
-                        .build())
-                .thenCompose(
-                        request -> client.callAsync(GatewayServiceGrpc.getRegisterGatewayMethod(), request, timeout))
-                .orTimeout(timeout.multipliedBy(2).toMillis(), TimeUnit.MILLISECONDS)
-                .thenRun(() -> isFailing = false)
-                .exceptionally(failure -> {
-                    failed(Objects.requireNonNullElse(failure.getCause(), failure));
-                    return null;
-                })
-                .join();
-    }
-
-    private void failed(Throwable cause) {
-        if (!(cause instanceof CallFailedException)) {
-            LOG.warn("a report to the site failed unexpectedly", cause);
-        } else if (!isFailing) {
+        try {
+            RegisterGatewayRequest request = RegisterGatewayRequest.newBuilder()
+                    .setGateway(description.read())
+                    .setStopping(stopping)
+                    .build();
+            client.call(GatewayServiceGrpc.getRegisterGatewayMethod(), request, timeout);
+            isFailing = false;
+        } catch (CallFailedException e) {
             // Logged once, since a site below feature level 4 refuses every report.
-            LOG.info("cannot report to the site, so 'usher gateway list' may be out of date: {}", cause.getMessage());
+            if (!isFailing) {
+                LOG.info("cannot report to the site, so 'usher gateway list' may be out of date: {}", e.getMessage());
+            }
+            isFailing = true;
+        } catch (RuntimeException e) {
+            // The timer would silently make no further report.
+            LOG.error("could not report to the site", e);
         }
-        isFailing = true;
     }
 
     /** Reports that the gateway is stopping, unless the site does not accept reports at present. */
