@@ -106,6 +106,16 @@ public final class DesktopHost implements AutoCloseable {
         files.set(file, key, value);
     }
 
+    /** Stops xrdp as a crash would. Its session manager and the desktops keep running. */
+    void killXrdp() {
+        machine.run("pkill", "-KILL", "--exact", "xrdp");
+        Waiting.until("xrdp has ended", Duration.ofSeconds(30), () -> !isListening(SESSION_PORT));
+    }
+
+    void startXrdp() {
+        start("xrdp", List.of("sh", "-c", "rm -f /run/xrdp/xrdp.pid; exec xrdp --nodaemon"));
+    }
+
     /** Whether something on it listens at a port. */
     boolean isListening(int port) {
         return machine.run("ss", "-H", "-l", "-t", "-n").contains(":" + port + " ");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
+import io.usher.proto.v1.HostHealth;
 import io.usher.proto.v1.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,6 +60,25 @@ class AgentlessStories {
         drain(shadow);
         assertThat(visit(BOB, SHADOW_COLOUR).getName()).isEqualTo(ofBob.getName());
         assertThat(xrdp.desktopOf(BOB)).isEmpty();
+    }
+
+    @Test
+    void aUserLandsOnTheOtherHostWhileAnRdpServerIsDown() {
+        drain(shadow);
+        String failing = site.assign("--user=alice agentless").getSession();
+        site.run("host enable shadow");
+        Waiting.until("the earlier window is gone", LIMIT, () -> !shows(SHADOW_COLOUR));
+
+        xrdp.killXrdp();
+        lab.connect(ALICE, gatewayMachine.gateway(), 0);
+
+        site.awaitHost(xrdp, "is unhealthy", host -> host.getHealth().getState() == HostHealth.State.STATE_UNHEALTHY);
+        Waiting.until("alice sees the other host", LIMIT, () -> shows(SHADOW_COLOUR));
+        assertThat(gatewayMachine.log("gateway.out")).content().contains("logon failed session=" + failing);
+
+        xrdp.startXrdp();
+
+        site.awaitHost(xrdp, "recovers", host -> host.getHealth().getState() == HostHealth.State.STATE_RECOVERING);
     }
 
     @Test

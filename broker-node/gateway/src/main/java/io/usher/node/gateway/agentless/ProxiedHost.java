@@ -44,7 +44,7 @@ final class ProxiedHost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProxiedHost.class);
     /** An RDP server under load may take seconds to answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** A session exists as soon as its user is connected. */
+    /** A session exists as soon as the host has answered its user. */
     private static final AgentSettings.Timing TIMING = new AgentSettings.Timing(
             AgentSettings.Timing.DEFAULT.observe(),
             AgentSettings.Timing.DEFAULT.redemption(),
@@ -194,11 +194,9 @@ final class ProxiedHost implements AutoCloseable {
             if (!(entry instanceof Entry.Granted granted)) {
                 return new Admission.Refused(((Entry.Denied) entry).reason());
             }
-            agent.clients().connected(granted.session());
-            // Without an answer of the brokers the agent does not know the user.
-            Optional<ProxiedSessions.Connection> connection =
-                    granted.user().map(user -> sessions.arrived(new UserName(user)));
-            return new Admission.Admitted(granted.session().toString(), new Follower(granted, connection));
+            Follower follower = new Follower(granted);
+            agent.clients().connected(granted.session()).thenRun(follower::closeUnlessAnswered);
+            return new Admission.Admitted(granted.session().toString(), follower);
         }
 
         @Override
@@ -209,16 +207,31 @@ final class ProxiedHost implements AutoCloseable {
 
     private final class Follower implements ConnectionListener {
         private final Entry.Granted entry;
-        private final Optional<ProxiedSessions.Connection> connection;
+        private final CompletableFuture<Void> end = new CompletableFuture<>();
+        private volatile Optional<ProxiedSessions.Connection> connection = Optional.empty();
 
-        Follower(Entry.Granted entry, Optional<ProxiedSessions.Connection> connection) {
+        Follower(Entry.Granted entry) {
             this.entry = entry;
-            this.connection = connection;
         }
 
         @Override
         public CompletionStage<Void> end() {
-            return connection.map(ProxiedSessions.Connection::end).orElseGet(CompletableFuture::new);
+            return end;
+        }
+
+        /** Once there is a session, an order to log off or disconnect reaches the connection through that. */
+        void closeUnlessAnswered() {
+            if (connection.isEmpty()) {
+                end.complete(null);
+            }
+        }
+
+        /** A session that began any earlier would tie its user to a host that does not work. */
+        @Override
+        public void answered() {
+            // Without an answer of the brokers the agent does not know the user.
+            connection = entry.user().map(user -> sessions.arrived(new UserName(user)));
+            connection.ifPresent(known -> known.end().thenAccept(end::complete));
         }
 
         @Override
