@@ -11,35 +11,19 @@ import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
-import { Logon, OTHER_HOST } from "./logon.js";
-import { LAUNCH_FAILED } from "./logon-watch.js";
+import { FOR_A_PASSWORD, Logon, OTHER_HOST } from "./logon.js";
 import { Opening } from "./opening.js";
-import { AGENT_STOPPED, FINAL, mayBeUpgrading, stateAfterAgentStop, whyTheHostClosed } from "./reconnect.js";
-import { backOff } from "./retry.js";
+import { FINAL, Retries, whyTheHostClosed } from "./reconnect.js";
 import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
 import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
 
-// Reasons of an end after which the desktop is probably still there.
-const PASSING = [
-  "changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout", AGENT_STOPPED
-];
 // Reasons for which a Remote Desktop program gets further than the browser.
 const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed"];
 
-// Reasons for which the user has to type a password, on another page.
-const FOR_A_PASSWORD = [
-  "windows_password_needed", "windows_password_refused", "windows_password_expired", "host_password_needed",
-  "host_password_refused"
-];
-
 // So long a logon is left alone before the desktop takes a size that the window got meanwhile.
 const LOGON = 4_000;
-// Hosts that fail so often in a row are not tried again without the user.
-const HOST_ATTEMPTS = 14;
-// The same for a gateway that answers calls, but whose WebSocket fails.
-const MAX_ATTEMPTS = 40;
 
 let opening = Opening.ofThisPage();
 let onChange = () => {};
@@ -84,8 +68,10 @@ function reasonOf(error) {
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
 async function work(logon) {
   let seat = await obtainSeat(opening);
-  for (let failures = 0, hostFailures = 0, hasAgentStopped = false; ;) {
-    const { reason, wasShown, isFinal } = await logOn(seat, logon);
+  const retries = new Retries();
+  for (;;) {
+    const end = await logon.attempt(opening, seat, (watch) => connect(seat, logon, watch));
+    const { reason, wasShown } = await explain(seat, end);
     if (reason === OTHER_HOST) {
       seat = await obtainSeat(opening);
       continue;
@@ -93,15 +79,10 @@ async function work(logon) {
     if (reason === CRASHED) {
       return opening.recoverFromCrash(seat);
     }
-    failures = wasShown ? 0 : failures + 1;
-    hostFailures = wasShown ? 0 : hostFailures + Number(reason !== "unreachable");
-    hasAgentStopped = wasShown ? reason === AGENT_STOPPED : hasAgentStopped;
-    const isPassing = PASSING.includes(reason) || mayBeUpgrading(reason, hasAgentStopped);
-    if (isFinal || !isPassing || hostFailures === HOST_ATTEMPTS || failures === MAX_ATTEMPTS) {
+    if (!retries.allowAfter(end)) {
       return logon.explanation ?? reason;
     }
-    await announceRetry(reason, failures);
-    const state = await (hasAgentStopped ? stateAfterAgentStop(seat) : settledState(seat));
+    const state = await retries.awaitState(seat, reason);
     // Only now is a gateway known to answer at the address.
     openAhead(LAYOUTS[byId("keyboard").value]);
     await opening.refresh(seat);
@@ -114,42 +95,8 @@ async function work(logon) {
       dropPicture();
     }
     seat = await seatAfter(seat, state)
-      .catch((error) => mayBeUpgrading(error.code, hasAgentStopped) ? seat : Promise.reject(error));
+      .catch((error) => retries.mayBeUpgrading(error.code) ? seat : Promise.reject(error));
   }
-}
-
-async function announceRetry(reason, failures) {
-  if (reason === "changed") {
-    showProgress(text("adjusting"));
-  } else {
-    showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
-  }
-  if (failures > 0) {
-    await backOff(failures);
-  }
-}
-
-async function logOn(seat, logon) {
-  const isReturn = Boolean(opening.session);
-  const end = await connect(seat, logon);
-  if (end.reason === LAUNCH_FAILED) {
-    leaveSession();
-  }
-  const decided = await logon.ended(seat, end);
-  if (decided && !isReturn) {
-    leaveSession();
-  }
-  if (FOR_A_PASSWORD.includes(decided ?? end.reason)) {
-    sessionStorage.setItem("password-launch", seat.launch);
-  }
-  return decided ? { reason: decided, isFinal: true } : explain(seat, end);
-}
-
-function leaveSession() {
-  opening.startOver();
-  dropPicture();
-  makeOpaque();
-  showProgress(text("connecting"));
 }
 
 async function explain(seat, end) {
@@ -192,10 +139,9 @@ function settingsChanged(used, seat, isShown) {
   });
 }
 
-async function connect(seat, logon) {
+async function connect(seat, logon, watch) {
   const { launch, blocked = [] } = seat;
   const isReturn = Boolean(opening.session);
-  const watch = logon.attempt(seat, isReturn);
   const used = settings();
   let picture;
   const connection = new AbortController();

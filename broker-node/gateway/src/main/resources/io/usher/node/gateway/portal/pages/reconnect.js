@@ -2,18 +2,77 @@
 import { Refusal, call } from "./api.js";
 import { showProgress } from "./curtain.js";
 import { settledState } from "./launch.js";
+import { backOff } from "./retry.js";
 import { text } from "./texts.js";
 
 /** States of a launch after which connecting again would undo what the user or an administrator did. */
 export const FINAL = ["taken_over", "ending", "ended"];
 /** The reason for a connection that went away together with the host's agent. */
-export const AGENT_STOPPED = "agent_stopped";
+const AGENT_STOPPED = "agent_stopped";
+/** Reasons after which the desktop is probably still there. */
+const TRANSIENT = [
+  "changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout", AGENT_STOPPED
+];
 
 // How long a host may take to report that a desktop has gone.
 const REPORT_DELAY = 3_000;
 const PROBE_TIMEOUT = 10_000;
 // An upgrade can take longer than the brokers need to declare the host lost.
 const MAX_AGENT_DOWNTIME = 120_000;
+// After this many failures of the host in a row, the user decides whether to go on.
+const MAX_HOST_FAILURES = 14;
+// The same for a gateway that answers calls, but whose WebSocket fails.
+const MAX_FAILURES = 40;
+
+/** The attempts to connect since the desktop was last shown. */
+export class Retries {
+  #failures = 0;
+  #hostFailures = 0;
+  #hasAgentStopped = false;
+
+  /**
+   * Counts a connection that has ended, and returns whether another one may follow.
+   * @param {import("./logon.js").End} end
+   */
+  allowAfter({ reason, wasShown, isFinal }) {
+    if (wasShown) {
+      this.#failures = this.#hostFailures = 0;
+      this.#hasAgentStopped = reason === AGENT_STOPPED;
+    } else {
+      this.#failures++;
+      this.#hostFailures += Number(reason !== "unreachable");
+    }
+    const isTransient = TRANSIENT.includes(reason) || this.mayBeUpgrading(reason);
+    return isTransient && !isFinal && this.#hostFailures < MAX_HOST_FAILURES && this.#failures < MAX_FAILURES;
+  }
+
+  /**
+   * Announces the next attempt, and resolves with the state of the launch when that is due.
+   * @param {{ launch: string }} seat
+   * @param {string} reason why the connection has ended
+   * @returns {Promise<string | undefined>}
+   */
+  async awaitState(seat, reason) {
+    if (reason === "changed") {
+      showProgress(text("adjusting"));
+    } else {
+      showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
+    }
+    if (this.#failures > 0) {
+      await backOff(this.#failures);
+    }
+    return this.#hasAgentStopped ? stateAfterAgentStop(seat) : settledState(seat);
+  }
+
+  /**
+   * The brokers may declare the host lost in the middle of an attempt to return. The page then goes on waiting for its
+   * agent, since a new session on another host would take the place of the user's open work.
+   * @param {string} reason why the attempt failed
+   */
+  mayBeUpgrading(reason) {
+    return this.#hasAgentStopped && reason === "host_is_lost";
+  }
+}
 
 /**
  * A logoff, another device, an administrator and a restart of the agent all look the same to the client. The brokers
@@ -37,19 +96,9 @@ export async function whyTheHostClosed(seat) {
  * @param {{ launch: string }} seat
  * @returns {Promise<string | undefined>}
  */
-export async function stateAfterAgentStop(seat) {
+async function stateAfterAgentStop(seat) {
   const state = await settledState(seat, ["host_lost"], MAX_AGENT_DOWNTIME);
   return state === "host_lost" || state === "not_started" ? undefined : state;
-}
-
-/**
- * The brokers may declare the host lost in the middle of an attempt to return. The page then goes on waiting for its
- * agent, since a new session on another host would take the place of the user's open work.
- * @param {string} reason why the attempt failed
- * @param {boolean} hasAgentStopped
- */
-export function mayBeUpgrading(reason, hasAgentStopped) {
-  return hasAgentStopped && reason === "host_is_lost";
 }
 
 /**
