@@ -53,20 +53,20 @@ class RandomHistoryTest {
 
     @Test
     void everythingHoldsWithSessionHelpers() {
-        Stage founded = Stage.empty();
-        founded.tell("FoundSite id=main featureLevel=4");
-        long first = Long.getLong("usher.seed", new Random().nextLong());
-        System.out.println("Histories at level 4 from seed " + first + "; to run again: -Dusher.seed=" + first);
-        LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
+        runAtLevel(4);
     }
 
     @Test
     void everythingHoldsWithUnhealthyHosts() {
-        Stage founded = Stage.empty();
-        founded.tell("FoundSite id=main featureLevel=5");
-        long first = Long.getLong("usher.seed", new Random().nextLong());
-        System.out.println("Histories at level 5 from seed " + first + "; to run again: -Dusher.seed=" + first);
+        runAtLevel(5);
+    }
 
+    private static void runAtLevel(int level) {
+        Stage founded = Stage.empty();
+        founded.tell("FoundSite id=main featureLevel=" + level);
+        long first = Long.getLong("usher.seed", new Random().nextLong());
+        System.out.println(
+                "Histories at level " + level + " from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
     }
 

@@ -202,7 +202,7 @@ record PoolSearch(
 
     private static Optional<List<Label>> firstMet(PoolId pool, Asker asker, Predicate<Verdict> isGood) {
         return asker.labelSets().stream()
-                .filter(wish -> asker.ranking(pool, wish).best(1).stream()
+                .filter(labels -> asker.ranking(pool, labels).best(1).stream()
                         .map(CandidateVerdict::verdict)
                         .anyMatch(isGood))
                 .findFirst();

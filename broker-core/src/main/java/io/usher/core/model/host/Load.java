@@ -75,21 +75,15 @@ public record Load(
     }
 
     public Load withOverloadedSince(Optional<LogTime> since) {
-        return new Load(
-                cpuPermille,
-                memoryUsedBytes,
-                memoryTotalBytes,
-                reported,
-                custom,
-                startingMilliseats,
-                processors,
-                draining,
-                logins,
-                since);
+        return with(logins, since);
     }
 
     /** The last report of a machine that has been switched off. */
     public Load switchedOff() {
+        return with(0, Optional.empty());
+    }
+
+    private Load with(int newLogins, Optional<LogTime> newOverloadedSince) {
         return new Load(
                 cpuPermille,
                 memoryUsedBytes,
@@ -99,8 +93,8 @@ public record Load(
                 startingMilliseats,
                 processors,
                 draining,
-                0,
-                Optional.empty());
+                newLogins,
+                newOverloadedSince);
     }
 
     /** The value of a custom counter, {@link CounterReading#FULL} where the host does not report it. */
