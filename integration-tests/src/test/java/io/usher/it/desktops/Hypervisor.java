@@ -19,7 +19,7 @@ final class Hypervisor {
     static final String SHARED = "/srv/shared";
 
     private static final String ROOT = "/var/lib/machines/" + CONTAINER;
-    private static final String DISK = "/var/lib/guest.qcow2";
+    private static final String DISK = "/var/lib/guests/guest.qcow2";
     private static final String PACKETS = "/root/wake-on-lan";
 
     private static final String CREATE_BRIDGE = """
@@ -67,7 +67,7 @@ final class Hypervisor {
             getent passwd libvirt-qemu || useradd --system --user-group libvirt-qemu
             groupadd --system --force libvirt
             getent passwd usher-power || useradd --create-home --groups libvirt usher-power
-            mkdir -p /etc/libvirt
+            mkdir -p /etc/libvirt ${DISK%/*}
             printf '%s\\n' 'unix_sock_group="libvirt"' 'unix_sock_rw_perms="0770"' 'auth_unix_rw="none"' \\
               >/etc/libvirt/libvirtd.conf
             printf '%s\\n' 'security_driver="none"' 'cgroup_controllers=[]' 'namespaces=[]' 'remember_owner=0' \\
@@ -81,6 +81,7 @@ final class Hypervisor {
               <memory unit='MiB'>16</memory>
               <os><type arch='x86_64' machine='pc'>hvm</type></os>
               <features><acpi/></features>
+              <pm><suspend-to-mem enabled='yes'/></pm>
               <devices>
                 <disk type='file'>
                   <driver type='qcow2' cache='writethrough'/><source file='$DISK'/><target dev='hda'/>
@@ -168,6 +169,22 @@ final class Hypervisor {
         String sector = BOOT_CODE + "0".repeat(2 * 510 - BOOT_CODE.length()) + "55aa";
         Files.write(server.file("/root/guest.raw"), HexFormat.of().parseHex(sector));
         run(server, CREATE_GUEST);
+    }
+
+    /** As the guest's system would: sleep type 1 in ACPI's PM1_CNT is suspend to RAM. */
+    void suspendGuest() {
+        server.type("virsh qemu-monitor-command guest --hmp 'o /h 0x604 0x2400'");
+        Waiting.until(
+                "the guest sleeps",
+                Duration.ofMinutes(1),
+                () -> server.type("virsh domstate guest").startsWith("pmsuspended"));
+    }
+
+    /** As {@code power-drivers.md} describes for UEFI guests. */
+    void replaceSnapshotWithBaseImage() {
+        run(
+                server,
+                "virsh snapshot-delete guest clean; mv $DISK{,.clean}; virsh pool-create-as default dir --target ${DISK%/*}");
     }
 
     void removeGuest() {

@@ -8,11 +8,14 @@ import com.google.protobuf.util.JsonFormat;
 import io.usher.it.fixture.Stories;
 import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.Host;
+import io.usher.proto.v1.HostHealth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packaged brokers switch real machines on and off, from within the sandbox of their unit. */
 @Stories
@@ -32,10 +35,12 @@ class PowerStories {
         site.afterStory(() -> site.usher("pool delete elastic --yes"));
     }
 
+    /** h1 has free seats, so only its health is a reason to start the container. */
     @Test
-    void aClickStartsAMachineAlthoughThePrimaryDies() throws IOException {
+    void aClickStartsAMachineInPlaceOfABrokenHostAlthoughThePrimaryDies() throws IOException {
         LabUser user = site.newUser();
-        addStoppedContainer(user);
+        addStoppedContainer("office", user);
+        stopXrdpOfH1();
         LabServer primary = site.primary();
         hypervisor.server().type("touch " + HOLD);
         RunningScript browser = click(user, "touch /var/tmp/kept; exit");
@@ -58,7 +63,7 @@ class PowerStories {
     void theNextUserGetsACleanMachine() throws IOException {
         LabUser first = site.newUser();
         LabUser next = site.newUser();
-        addStoppedContainer(first, next);
+        addStoppedContainer("elastic", first, next);
         click(first, "touch /var/tmp/from-first; exit").awaitSuccess();
         awaitStoppedContainer();
         assertThat(hypervisor.containerHas("/var/tmp/from-first")).isTrue();
@@ -76,26 +81,44 @@ class PowerStories {
         assertThat(hypervisor.containerRuns()).isFalse();
     }
 
-    /** The guest has no agent. Nothing has told the site that it is off: the primary has asked libvirt. */
     @Test
     @Tag("release")
-    void libvirtStartsStopsAndResetsAGuest() throws IOException {
-        hypervisor.createGuest();
-        site.afterStory(hypervisor::removeGuest);
-        addAgentlessHost("guest", "10.99.0.81", "kvm:" + Hypervisor.GUEST);
-        awaitOff("guest");
-
+    void libvirtStartsStopsAndWakesAGuest() throws IOException {
+        addStoppedGuest();
         site.usher("host start guest");
-        until("the guest has booted", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == 1);
+        awaitBoot(1);
+        stopGuest();
 
-        site.usher("host stop guest --wait 2m");
-        assertThat(hypervisor.guestRuns()).isFalse();
-
+        hypervisor.server().type("virsh start --paused guest");
         site.usher("host start guest");
-        until("the guest has booted again", () -> hypervisor.bootsOfGuest() == 2);
+        awaitBoot(2);
+        stopGuest();
+
+        hypervisor.server().type("virsh start guest");
+        awaitBoot(3);
+        hypervisor.suspendGuest();
+        site.usher("host start guest");
+        until("the guest is awake", hypervisor::guestRuns);
+    }
+
+    /** A guest that got its saved memory back would not boot, and its clean disk would show no boot at all. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("release")
+    void libvirtResetsTheDiskAndTheSavedMemoryOfAGuest(boolean hasOverlay) throws IOException {
+        addStoppedGuest();
+        if (hasOverlay) {
+            hypervisor.replaceSnapshotWithBaseImage();
+        }
+        site.usher("host reset guest --yes");
+        awaitBoot(1);
+        hypervisor.server().type("virsh reset guest");
+        awaitBoot(2);
+        hypervisor.server().type("virsh managedsave guest");
 
         site.usher("host reset guest --yes");
-        until("the guest has booted from its snapshot", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == 1);
+
+        awaitBoot(1);
     }
 
     /** The lab has no network card that could wake its machine. */
@@ -111,6 +134,31 @@ class PowerStories {
                 () -> hypervisor.wakeOnLanPackets().substring(earlier).contains("525400123456".repeat(16)));
     }
 
+    private void stopXrdpOfH1() {
+        site.host().type("systemctl stop xrdp");
+        site.afterStory(() -> {
+            site.host().type("systemctl start xrdp");
+            until("h1 is back", () -> host("h1").getHealth().getState() == HostHealth.State.STATE_RECOVERING);
+        });
+    }
+
+    /** The guest has no agent. Nothing has told the site that it is off: the primary has asked libvirt. */
+    private void addStoppedGuest() throws IOException {
+        hypervisor.createGuest();
+        site.afterStory(hypervisor::removeGuest);
+        addAgentlessHost("guest", "10.99.0.81", "kvm:" + Hypervisor.GUEST);
+        awaitOff("guest");
+    }
+
+    private void awaitBoot(int count) {
+        until("boot " + count + " of the guest", () -> hypervisor.guestRuns() && hypervisor.bootsOfGuest() == count);
+    }
+
+    private void stopGuest() {
+        site.usher("host stop guest --wait 2m");
+        assertThat(hypervisor.guestRuns()).isFalse();
+    }
+
     private void addAgentlessHost(String id, String address, String machine) {
         site.usher("host add " + address + " --id " + id + " --agentless --pool elastic");
         site.afterStory(() -> site.usher("host remove " + id + " --yes"));
@@ -118,16 +166,16 @@ class PowerStories {
     }
 
     /** The users also have accounts on h1, which checks their passwords while the container is off. */
-    private void addStoppedContainer(LabUser... users) {
+    private void addStoppedContainer(String pool, LabUser... users) {
         hypervisor.createContainer();
         site.afterStory(hypervisor::removeContainer);
         for (LabUser user : users) {
             hypervisor.typeInContainer(InstalledSite.commandToAdd(user));
         }
         hypervisor.typeInContainer("systemctl enable --now systemd-networkd{,-wait-online} xrdp"
-                + " && usher host join " + site.newHostToken() + " --pool elastic");
+                + " && usher host join " + site.newHostToken() + " --pool " + pool);
         site.afterStory(() -> site.usher("host remove vm1 --yes"));
-        site.usher("resource create on-demand --pool elastic");
+        site.usher("resource create on-demand --pool " + pool);
         site.afterStory(() -> site.usher("resource delete on-demand --yes"));
         site.usher("host update vm1 --machine box:" + Hypervisor.CONTAINER);
         assertThatALoginHoldsAStop(users[0]);
@@ -136,7 +184,8 @@ class PowerStories {
         until("the container is off", () -> !hypervisor.containerRuns());
         hypervisor.takeSnapshotOfContainer();
         site.usher("host stop vm1");
-        site.usher("pool update elastic --auto-power true --min-running-hosts 0 --spare-seats 0 --stop-delay 1s");
+        site.usher("pool update " + pool + " --auto-power true --min-running-hosts 0 --spare-seats 0 --stop-delay 1s");
+        site.afterStory(() -> site.usher("pool update " + pool + " --auto-power false"));
         awaitOff("vm1");
     }
 
@@ -144,7 +193,11 @@ class PowerStories {
     private void assertThatALoginHoldsAStop(LabUser user) {
         hypervisor.typeInContainer("systemd-run --unit terminal -p PAMName=login -E XDG_SESSION_CLASS=user"
                 + " -E XDG_SESSION_TYPE=tty --uid " + user.name() + " sleep infinity");
-        until("the login is shown", () -> site.usher("host list --pool elastic").contains("(1 logged in)"));
+        until(
+                "the login is shown",
+                () -> site.usher("host list")
+                        .lines()
+                        .anyMatch(line -> line.startsWith("vm1 ") && line.contains("(1 logged in)")));
         assertThat(site.usher("host stop vm1 2>&1 || true")).contains("a user is logged in");
         hypervisor.typeInContainer("loginctl terminate-user " + user.name());
         until("the login has ended", () -> host("vm1").getLoad().getLogins() == 0);
