@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { usher, usherText } from "./commands.mjs";
-import { output, processes, restartAgent,  start } from "./lab-hosts.mjs";
+import { output, processes, restartAgent, start } from "./lab-hosts.mjs";
 import { awaitTerminal, run } from "./portal-desktop-steps.mjs";
 import { inChromium, play } from "./portal-lab.mjs";
 import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Sets up the brokers of a site for the desktops of the lab, and reads their state, all through the command line. */
 final class DesktopSite {
-    private static final String POOL = "desktops";
+    static final String POOL = "desktops";
     private static final String RESOURCE = "desktop";
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -68,11 +68,11 @@ final class DesktopSite {
 
     /** Starts the agent of a host, on that host. */
     OsProcess startAgent(DesktopHost host) {
-        return startAgent(host, POOL);
+        return startAgent(host, POOL, "");
     }
 
-    /** The same for a host of another pool. */
-    OsProcess startAgent(DesktopHost host, String pool) {
+    /** The same for a host of any pool, with further lines in its configuration. */
+    OsProcess startAgent(DesktopHost host, String pool, String more) {
         brokers.forEach(broker -> host.reachLoopback(broker.port()));
         String list = brokers.stream()
                 .map(broker -> "  - 127.0.0.1:" + broker.port() + "\n")
@@ -90,7 +90,7 @@ final class DesktopSite {
                     source: xrdp
                     brokers:
                     %s""".formatted(
-                            host.name(), pool, host.endpoint(), host.endpoint(), DesktopHost.SESSION_PORT, list));
+                    host.name(), pool, host.endpoint(), host.endpoint(), DesktopHost.SESSION_PORT, list + more));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

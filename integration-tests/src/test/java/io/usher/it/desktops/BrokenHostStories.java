@@ -4,9 +4,6 @@ import io.usher.it.browser.BrowserScript;
 import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,14 +31,9 @@ class BrokenHostStories {
     @Test
     @Destructive
     void theSameClickLandsOnAnotherHostOrSaysWhyNot() throws IOException {
-        // With a full backlog, Linux drops further connection requests like a firewall.
-        try (ServerSocket filtered = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Socket first = new Socket();
-                Socket second = new Socket()) {
-            first.connect(filtered.getLocalSocketAddress());
-            second.connect(filtered.getLocalSocketAddress());
-            System.out.println(lab.playStory(
-                    "portal-broken-hosts.mjs", "brokenHosts", Map.of("filteredPort", filtered.getLocalPort())));
+        try (FilteredPort filtered = new FilteredPort()) {
+            System.out.println(
+                    lab.playStory("portal-broken-hosts.mjs", "brokenHosts", Map.of("filteredPort", filtered.number())));
         }
     }
 }

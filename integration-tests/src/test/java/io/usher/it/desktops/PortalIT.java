@@ -5,5 +5,11 @@ import org.junit.platform.suite.api.Suite;
 
 /** The stories that share a {@link PortalLab}. */
 @Suite(failIfNoTests = false)
-@SelectClasses({PortalStories.class, ApplicationStories.class, TunnelStories.class, BrokenHostStories.class})
+@SelectClasses({
+    PortalStories.class,
+    ApplicationStories.class,
+    TunnelStories.class,
+    HostFailoverStories.class,
+    BrokenHostStories.class
+})
 class PortalIT {}

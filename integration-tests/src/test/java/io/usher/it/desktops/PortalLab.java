@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Suppliers;
 import io.usher.it.browser.PortalScript;
+import io.usher.it.client.PortalClient;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.cluster.Waiting;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
@@ -16,17 +18,22 @@ import io.usher.it.signin.Nginx;
 import io.usher.it.signin.TestCertificate;
 import io.usher.it.signin.TestDirectory;
 import io.usher.it.signin.TestProvider;
+import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * Three brokers, real xrdp hosts, and portals on loopback with every sign-in method. A story begins without sessions
@@ -35,9 +42,10 @@ import java.util.stream.Stream;
  */
 final class PortalLab implements Fixture {
     static final LabUser ALICE = LabUser.of("alice", 1);
-    private static final LabUser CAROL = LabUser.of("carol", 3);
-    private static final LabUser HELP_DESK = LabUser.of("helpdesk", 4);
-    private static final List<LabUser> USERS = List.of(ALICE, LabUser.of("bob", 2), CAROL, HELP_DESK);
+    static final LabUser BOB = LabUser.of("bob", 2);
+    static final LabUser CAROL = LabUser.of("carol", 3);
+    static final LabUser HELP_DESK = LabUser.of("helpdesk", 4);
+    private static final List<LabUser> USERS = List.of(ALICE, BOB, CAROL, HELP_DESK);
 
     private final Workspace workspace;
     private final TestCluster cluster;
@@ -53,6 +61,7 @@ final class PortalLab implements Fixture {
     private final String calculatorAddress = "127.0.0.1:" + FreePorts.next(1);
     private final Supplier<RunningPortal> gateway = Suppliers.memoize(this::startGateway);
     private final Supplier<RunningPortal> gatewayWithoutTls = Suppliers.memoize(this::startGatewayWithoutTls);
+    private final Deque<Runnable> undo = new ArrayDeque<>();
     private int gateways;
 
     PortalLab(Workspace workspace) throws Exception {
@@ -102,11 +111,6 @@ final class PortalLab implements Fixture {
         return provider;
     }
 
-    /** The CA of the gateways' certificate. */
-    Path ca() {
-        return certificate.authority();
-    }
-
     /** The gateway that the stories share. */
     RunningPortal gateway() {
         return gateway.get();
@@ -137,7 +141,7 @@ final class PortalLab implements Fixture {
         allHosts.add(host);
         host.machine().run("mount", "--bind", "/dev/null", "/usr/bin/fusermount3");
         usher.run("pool", "create", "plain", "--counters=sessions", "--one-session-per-user=false");
-        site.startAgent(host, "plain");
+        site.startAgent(host, "plain", "");
         usher.run(
                 "resource",
                 "create",
@@ -149,6 +153,32 @@ final class PortalLab implements Fixture {
                 "--default-rule=deny");
         site.awaitHost(host);
         portals.reach(host);
+    }
+
+    /** Adds a host to the desktop's pool for this story, so that no later story meets the damage done to it. */
+    DesktopHost addTemporaryHost(String name, String agentSettings) {
+        DesktopHost host = machines.addHost(name);
+        site.startAgent(host, DesktopSite.POOL, agentSettings);
+        undo.push(() -> {
+            host.machine().run("pkill", "--exact", "java");
+            Waiting.until(
+                    name + " is lost",
+                    TrialSite.LIMIT,
+                    () -> usher.run("host", "get", name).contains("STATE_LOST"));
+            usher.run("host", "remove", name, "--yes");
+        });
+        site.awaitHost(host);
+        portals.reach(host);
+        return host;
+    }
+
+    /** Signs in at a gateway, and returns the text of the desktop's .rdp file. */
+    String downloadRdpFile(LabUser user, RunningPortal gateway) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {ReloadedTls.trust(certificate.authority())}, null);
+        PortalClient portal = new PortalClient(gateway.port(), tls);
+        portal.signIn(user.name(), user.password());
+        return portal.rdpFile("desktop");
     }
 
     /** Runs a story of {@code portal-stories.mjs}. */
@@ -230,6 +260,9 @@ final class PortalLab implements Fixture {
         cluster.start();
         site.endAllSessions();
         allHosts.forEach(host -> host.clearUsers(USERS));
+        while (!undo.isEmpty()) {
+            undo.pop().run();
+        }
         cluster.awaitEveryBroker();
     }
 

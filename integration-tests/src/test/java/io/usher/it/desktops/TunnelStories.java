@@ -14,7 +14,6 @@ import io.usher.it.desktops.DesktopPortals.RunningPortal;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.signin.Nginx;
-import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.Session;
 import java.io.IOException;
@@ -23,8 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,7 +50,7 @@ class TunnelStories {
         RunningPortal doomed = lab.startGateway();
         RunningPortal other = lab.gateway();
         Nginx proxy = workspace.keep(lab.startProxy());
-        String file = download(doomed);
+        String file = lab.downloadRdpFile(ALICE, doomed);
         Path route = workspace.folder().resolve("route.sh");
         routeTo(doomed, route);
         int shared = startSharedAddress(workspace, route);
@@ -134,19 +131,11 @@ class TunnelStories {
         List<ServerProcess> secondaries = lab.cluster().secondaries();
         try {
             secondaries.forEach(ServerProcess::pause);
-            assertThatThrownBy(() -> download(lab.gateway())).hasMessageContaining("answered 503");
+            assertThatThrownBy(() -> lab.downloadRdpFile(ALICE, lab.gateway())).hasMessageContaining("answered 503");
         } finally {
             secondaries.forEach(ServerProcess::resume);
         }
         lab.cluster().awaitPrimary();
-    }
-
-    private String download(RunningPortal doomed) throws Exception {
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {ReloadedTls.trust(lab.ca())}, null);
-        PortalClient portal = new PortalClient(doomed.port(), tls);
-        portal.signIn(ALICE.name(), ALICE.password());
-        return portal.rdpFile("desktop");
     }
 
     /** FreeRDP 3 has renamed the option. */
