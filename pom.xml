@@ -40,8 +40,7 @@
     <maven.compiler.release>17</maven.compiler.release>
 
     <!-- What runs in a broker. -->
-    <!-- In 1.85 and 1.86, ManagedChannel.enterIdle() breaks concurrent calls. ConnectionResetTest detects that. -->
-    <grpc.version>1.84.3</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <acme4j.version>4.0.0</acme4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
@@ -73,7 +72,7 @@
     <vertx.version>5.2.3</vertx.version>
 
     <!-- What generates code. Not every gRPC generator is published for Linux: see proto/README.md. -->
-    <protoc-gen-grpc-java.version>1.84.3</protoc-gen-grpc-java.version>
+    <protoc-gen-grpc-java.version>1.85.1</protoc-gen-grpc-java.version>
 
     <!-- What tests and measures. -->
     <archunit.version>1.5.0</archunit.version>

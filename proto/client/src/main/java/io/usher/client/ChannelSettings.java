@@ -27,8 +27,17 @@ public final class ChannelSettings {
     public static ManagedChannel build(ManagedChannelBuilder<?> builder, List<ClientInterceptor> headers) {
         return builder.maxInboundMessageSize(MAXIMUM_ANSWER_BYTES)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .intercept(resetGuard())
                 .intercept(headers)
                 .build();
+    }
+
+    /**
+     * Lets calls start while another thread resets the connection, as the client does after a failure. A channel that
+     * is not made by {@link #build} needs this as its first interceptor.
+     */
+    public static ClientInterceptor resetGuard() {
+        return new ResetGuard();
     }
 
     /** Sends the present bearer token with every call. */

@@ -6,6 +6,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.usher.client.ChannelSettings;
 import io.usher.client.SiteClient;
 import io.usher.node.tls.ConnectionWatch;
 import java.time.Duration;
@@ -67,6 +68,7 @@ public final class BrokerConnections implements AutoCloseable {
             Predicate<String> reachable) {
         Opener opener = (address, probeInterval) -> {
             ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(address, credentials)
+                    .intercept(ChannelSettings.resetGuard())
                     .intercept(marks)
                     .maxInboundMessageSize(MAXIMUM_MESSAGE_BYTES)
                     .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)

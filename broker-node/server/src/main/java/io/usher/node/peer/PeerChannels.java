@@ -5,6 +5,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.usher.client.ChannelSettings;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.PeerTlsFiles;
@@ -89,6 +90,7 @@ public final class PeerChannels implements AutoCloseable {
 
     private ManagedChannel open(String address) {
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address, known.credentials())
+                .intercept(ChannelSettings.resetGuard())
                 .intercept(SiteHeader.naming(site.value()))
                 .maxInboundMessageSize(PeerServer.MAX_MESSAGE_BYTES)
                 // Retries belong to the router, which knows which commands may be repeated.

@@ -8,20 +8,18 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.usher.proto.v1.SessionServiceGrpc;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/**
- * Clients and brokers reset connections that other threads are using. With gRPC 1.85, a call that starts at that moment
- * throws "Resolution is pending". The race cannot be forced, so the test makes many calls.
- */
-class ConnectionResetTest {
+/** The race cannot be forced, so the test makes many calls. */
+class ResetGuardTest {
     private static final int CALLS = 50_000;
 
     @Test
     void callsStartWhileAnotherThreadResetsTheConnection() {
         ManagedChannel channel =
-                InProcessChannelBuilder.forName("absent").directExecutor().build();
+                ChannelSettings.build(InProcessChannelBuilder.forName("absent").directExecutor(), List.of());
         Runnable calls = () -> {
             for (int i = 0; i < CALLS; i++) {
                 startCall(channel);
