@@ -11,7 +11,8 @@ import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
-import { FOR_A_PASSWORD, Logon, OTHER_HOST } from "./logon.js";
+import { Logon, OTHER_HOST } from "./logon.js";
+import { FOR_A_PASSWORD, attemptLogon } from "./logon-attempt.js";
 import { Opening } from "./opening.js";
 import { FINAL, Retries, whyTheHostClosed } from "./reconnect.js";
 import { openAhead } from "./socket.js";
@@ -70,7 +71,7 @@ async function work(logon) {
   let seat = await obtainSeat(opening);
   const retries = new Retries();
   for (;;) {
-    const end = await logon.attempt(opening, seat, (watch) => connect(seat, logon, watch));
+    const end = await attemptLogon(logon, opening, seat, (watch) => connect(seat, logon, watch));
     const { reason, wasShown } = await explain(seat, end);
     if (reason === OTHER_HOST) {
       seat = await obtainSeat(opening);

@@ -1,24 +1,14 @@
 // The logons of one click: reports how each has ended, and decides whether another host is tried.
 import { Refusal, call, pause } from "./api.js";
-import { makeOpaque, showProgress } from "./curtain.js";
-import { dropPicture } from "./interruption.js";
 import { LAUNCH_FAILED, LogonWatch, NO_DESKTOP } from "./logon-watch.js";
 import { withFailover } from "./retry.js";
-import { text } from "./texts.js";
 
 /** @typedef {import("./logon-watch.js").Seat} Seat */
-/** @typedef {import("./opening.js").Opening} Opening */
-/** @typedef {{ reason: string, wasShown: boolean, isFinal?: boolean }} End */
 /** @typedef {{ released?: boolean, denied?: boolean, started?: boolean, cause?: string }} Verdict */
 
 export const OTHER_HOST = "other_host";
 /** Begins the reason for a session that still runs on a host that does not work. */
 export const KEPT = "kept:";
-/** Reasons for which the user has to type a password, on another page. */
-export const FOR_A_PASSWORD = [
-  "windows_password_needed", "windows_password_refused", "windows_password_expired", "host_password_needed",
-  "host_password_refused"
-];
 
 const MAX_ATTEMPTS = 3;
 // A success is reported late, because a desktop that fails to start has a picture too.
@@ -32,7 +22,6 @@ const HOST_FAILURES = [
 export class Logon {
   #clicked;
   #failures = 0;
-  /** Whether the page has asked for a certain session, which no other may replace. */
   #isReturn = false;
   #hadDesktop = false;
   /** @type {Promise<Verdict> | undefined} */
@@ -46,32 +35,14 @@ export class Logon {
   }
 
   /**
-   * Makes one attempt, and resolves with how it has ended.
-   * @param {Opening} opening
+   * Begins an attempt.
    * @param {Seat} seat
-   * @param {(watch: LogonWatch) => Promise<End>} connect
-   * @returns {Promise<End>}
+   * @param {boolean} isReturn whether the page has asked for a certain session, which no other may replace
    */
-  async attempt(opening, seat, connect) {
+  attempt(seat, isReturn) {
     this.#clicked += seat.queued;
-    this.#isReturn = Boolean(opening.session);
+    this.#isReturn = isReturn;
     this.#applicationVerdict = this.explanation = undefined;
-    const end = await connect(this.#watch(seat));
-    if (end.reason === LAUNCH_FAILED) {
-      leaveSession(opening);
-    }
-    const decided = await this.#ended(seat, end);
-    if (decided && !this.#isReturn) {
-      leaveSession(opening);
-    }
-    if (FOR_A_PASSWORD.includes(decided ?? end.reason)) {
-      sessionStorage.setItem("password-launch", seat.launch);
-    }
-    return decided ? { reason: decided, wasShown: false, isFinal: true } : end;
-  }
-
-  /** @param {Seat} seat */
-  #watch(seat) {
     return new LogonWatch(seat, async () => {
       this.#applicationVerdict = report("logon-failed", { launch: seat.launch, reason: LAUNCH_FAILED });
       return Boolean((await this.#applicationVerdict).released);
@@ -94,10 +65,10 @@ export class Logon {
   /**
    * Resolves with OTHER_HOST, with the reason to give up for, or with nothing if the rules for reconnects apply.
    * @param {Seat} seat
-   * @param {End} end of the connection
+   * @param {{ reason: string, wasShown: boolean }} end of the connection
    * @returns {Promise<string | undefined>}
    */
-  async #ended({ launch, kind }, { reason, wasShown }) {
+  async ended({ launch, kind }, { reason, wasShown }) {
     const early = reason === "switched" ? undefined : await this.#applicationVerdict;
     if (early?.released) {
       return this.#decide(early, LAUNCH_FAILED);
@@ -134,14 +105,6 @@ export class Logon {
     // A user who was at work waits longer, as for a restart of xrdp.
     return isLast && !this.#hadDesktop ? this.explanation : undefined;
   }
-}
-
-/** @param {Opening} opening */
-function leaveSession(opening) {
-  opening.startOver();
-  dropPicture();
-  makeOpaque();
-  showProgress(text("connecting"));
 }
 
 /**

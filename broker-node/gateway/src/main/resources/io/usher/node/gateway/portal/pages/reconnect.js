@@ -32,7 +32,7 @@ export class Retries {
 
   /**
    * Counts a connection that has ended, and returns whether another one may follow.
-   * @param {import("./logon.js").End} end
+   * @param {import("./logon-attempt.js").End} end
    */
   allowAfter({ reason, wasShown, isFinal }) {
     if (wasShown) {
