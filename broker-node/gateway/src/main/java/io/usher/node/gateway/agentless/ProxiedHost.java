@@ -232,6 +232,7 @@ final class ProxiedHost implements AutoCloseable {
             // Without an answer of the brokers the agent does not know the user.
             connection = entry.user().map(user -> sessions.arrived(new UserName(user)));
             connection.ifPresent(known -> known.end().thenAccept(end::complete));
+            agent.look();
         }
 
         @Override
