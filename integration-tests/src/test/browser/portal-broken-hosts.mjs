@@ -91,6 +91,8 @@ async function killSessionManager(alice, bob) {
   await alice.goto(site.portal);
   assert.deepEqual(await landOnH2(bob, "CAUSE_SESSION_MANAGER_DOWN", () => kill("xrdp-sesman")), ["Connecting…", ""]);
   await assert.rejects(usher("host", "check", "h1"), /xrdp-sesman/);
+  // xrdp keeps trying for some seconds after its client has gone, and would start a desktop for bob.
+  await until("xrdp has given up", async () => (await processes(h1, "root", "xrdp")).length === 1);
   await restart("xrdp-sesman");
   await awaitRepair();
   await step("after the restart of sesman her application opens, and no desktop", () => openCalculator(alice));

@@ -96,6 +96,6 @@ class MachineChangeStories {
         assertThat(clone.type("journalctl --unit usher-agent --cursor-file seen"))
                 .contains("this machine is a clone");
         clone.type("usher host leave --yes");
-        assertThat(site.usher("host get " + host.name())).contains(host.address() + ":3389", "UP");
+        assertThat(site.usher("host get " + host.name() + " -o json")).contains(host.address() + ":3389", "STATE_UP");
     }
 }
