@@ -51,7 +51,7 @@ class BrokerDiscoveryTest {
 
             assertThat(session(requests)).isEqualTo("first");
             await().atMost(Duration.ofSeconds(30)).until(() -> client.brokers().size() == 2);
-            first.shutdownNow();
+            first.shutdownNow().awaitTermination();
 
             assertThat(session(requests)).isEqualTo("later");
         }
