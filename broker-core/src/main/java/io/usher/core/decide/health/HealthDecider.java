@@ -13,6 +13,7 @@ import io.usher.core.event.SessionChange;
 import io.usher.core.model.health.FailedLogon;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.health.HealthState;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
@@ -95,7 +96,19 @@ public final class HealthDecider {
         if (command.outcome() == LogonOutcome.SUCCEEDED) {
             return command.duration().map(health::took).orElse(health);
         }
+        if (health.state() != HealthState.UNHEALTHY && isAboutApplication(command, session)) {
+            return health;
+        }
         return health.failed(failure(session, command.outcome()), command.detail(), context.now());
+    }
+
+    /** A host that has reported a failed launch has responded. For a desktop, the outcome would be NO_DESKTOP. */
+    private static boolean isAboutApplication(ReportLogon command, Session session) {
+        return command.outcome() == LogonOutcome.NO_RESPONSE
+                && TrackedLaunches.of(session)
+                        .failure()
+                        .filter(failure -> failure.launch().fence().equals(command.fence()))
+                        .isPresent();
     }
 
     /** An application that fails on a healthy host would fail on the others too, and its session shows why. */
