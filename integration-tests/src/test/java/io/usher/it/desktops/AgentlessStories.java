@@ -74,7 +74,11 @@ class AgentlessStories {
 
         site.awaitHost(xrdp, "is unhealthy", host -> host.getHealth().getState() == HostHealth.State.STATE_UNHEALTHY);
         Waiting.until("alice sees the other host", LIMIT, () -> shows(SHADOW_COLOUR));
-        assertThat(gatewayMachine.log("gateway.out")).content().contains("logon failed session=" + failing);
+        // xfreerdp would hide a refusal by connecting once more.
+        assertThat(gatewayMachine.log("gateway.out"))
+                .content()
+                .contains("logon failed session=" + failing)
+                .doesNotContainPattern("refused client=/10.99.0.1:\\d+ reason=session_host_down");
 
         xrdp.startXrdp();
 
