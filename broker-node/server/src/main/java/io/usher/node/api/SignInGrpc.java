@@ -61,6 +61,7 @@ import io.usher.proto.v1.SignOutUserResponse;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -202,7 +203,9 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             UpdateSignIn command = checks.required(
                     "credential",
                     () -> new UpdateSignIn(token, UpdateSignIn.Step.CONFIRM, groups, request.getCredential()));
-            return call.submit(command, "")
+            return lookup.find(call, token)
+                    .thenApply(SignInGrpc::required)
+                    .thenCompose(live -> call.submit(command, ""))
                     .thenCompose(committed -> lookup.find(call, token))
                     .thenApply(found -> ConfirmSignInResponse.newBuilder()
                             .setHeader(call.header(found))
@@ -255,12 +258,20 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
 
     @Override
     public void deleteSignIn(DeleteSignInRequest request, StreamObserver<DeleteSignInResponse> observer) {
-        calls.answer(
-                observer,
-                call -> call.submit(new DeleteSignIn(sha256(request.getToken())))
-                        .thenApply(committed -> DeleteSignInResponse.newBuilder()
-                                .setHeader(call.header(Call.accepted(committed)))
-                                .build()));
+        calls.answer(observer, call -> {
+            String token = sha256(request.getToken());
+            // Anyone can make a portal present an invented token, which must cost no entry in the log.
+            return call.read(
+                            Freshness.LINEARIZABLE,
+                            view -> view.security().signIn(token).isPresent())
+                    .thenCompose(exists -> exists.value()
+                            ? call.submit(new DeleteSignIn(token))
+                                    .thenApply(Call::accepted)
+                                    .thenApply(call::header)
+                            : CompletableFuture.completedFuture(call.header(exists)))
+                    .thenApply(header ->
+                            DeleteSignInResponse.newBuilder().setHeader(header).build());
+        });
     }
 
     @Override

@@ -36,6 +36,7 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Bearer tokens of an issuer at a site that requires a second factor. */
@@ -47,6 +48,7 @@ class TokenFactorTest {
         broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
         broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
         Calls calls = new Calls(broker, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
+        AtomicBoolean hasCaughtUp = new AtomicBoolean(true);
         try (LocalIssuer issuer = new LocalIssuer();
                 OidcTokens tokens = OidcTokens.start(
                         new OidcSettings(
@@ -56,12 +58,22 @@ class TokenFactorTest {
                         new ApiServerSettings(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), 1 << 20),
                         new Health(),
-                        new Authorization(() -> RoleTable.EMPTY, List.of(), Optional.of(tokens))
+                        new Authorization(
+                                        () -> RoleTable.EMPTY,
+                                        List.of(),
+                                        Optional.of(tokens),
+                                        hasCaughtUp::get,
+                                        session -> false)
                                 .withSignIns(calls, certificate -> false),
                         List.of(new RoleGrpc(calls)))) {
             String password = issuer.tokenWith("amr", List.of("pwd"));
             await().ignoreExceptions().until(() -> whoIs(server, password).equals("oidc:anna"));
 
+            hasCaughtUp.set(false);
+            assertThat(Errors.of(() -> whoIs(server, password)).reason())
+                    .as("while the policy may be that of an old snapshot")
+                    .isEqualTo("NOT_READY");
+            hasCaughtUp.set(true);
             SecondFactorPolicy policy =
                     new SecondFactorPolicy(true, Optional.empty(), List.of(), List.of("amr=mfa", "acr=gold"));
             broker.apply(new UpdateSecuritySettings(Optional.empty(), SecuritySettings.DEFAULTS.with(policy)));

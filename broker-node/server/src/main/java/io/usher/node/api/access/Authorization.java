@@ -305,6 +305,10 @@ public final class Authorization implements ServerInterceptor {
         if (token.isPresent()) {
             // A token takes precedence over the certificate of the connection.
             TokenHolder holder = holder(token.get(), method);
+            if (!hasCaughtUp.getAsBoolean()) {
+                // The site may have begun to require a second factor since this broker's last snapshot.
+                throw ApiException.of(ErrorReason.ERROR_REASON_NOT_READY);
+            }
             signIns.ifPresent(lookup -> lookup.requireSecondFactor(holder, ClientAddress.of(call), method));
             Identity identity = BearerToken.identity(holder);
             Known found = roles.of(identity, () -> identity);
