@@ -3,7 +3,10 @@ package io.usher.node.web;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -13,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Closes the connection of a client that is idle, sends slowly, or does not read. Vert.x's idle timeout does not serve:
  * every byte restarts it, and it also ends calls that the server is still working on. Used on one event loop only.
  */
-final class ConnectionTimeouts extends ChannelInboundHandlerAdapter {
+public final class ConnectionTimeouts extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final Duration requestTimeout;
@@ -22,11 +25,44 @@ final class ConnectionTimeouts extends ChannelInboundHandlerAdapter {
     private Optional<Future<?>> idleTimer = Optional.empty();
     private Optional<HttpServerRequest> unanswered = Optional.empty();
 
-    /** The timeouts are those of {@link WebServer.Settings}. */
-    ConnectionTimeouts(Channel channel, Duration requestTimeout, Duration idleTimeout) {
+    private ConnectionTimeouts(Channel channel, Duration requestTimeout, Duration idleTimeout) {
         this.channel = channel;
         this.requestTimeout = requestTimeout;
         this.idleTimeout = idleTimeout;
+    }
+
+    /** Adds the timeouts of {@link WebServer.Settings} to a new connection. */
+    public static void install(HttpConnection connection, Duration requestTimeout, Duration idleTimeout) {
+        Channel channel = WebServer.channel(connection);
+        channel.pipeline().addFirst(new ConnectionTimeouts(channel, requestTimeout, idleTimeout));
+    }
+
+    /** Ends the timeouts of a connection that no longer carries requests, such as a WebSocket. */
+    public static void remove(Channel channel) {
+        of(channel).ifPresent(channel.pipeline()::remove);
+    }
+
+    /** Returns a handler that suspends the timeouts from the end of each request to the start of its response. */
+    public static Handler<HttpServerRequest> around(
+            Handler<HttpServerRequest> handler, Handler<HttpServerResponse> beforeResponse) {
+        return request -> of(WebServer.channel(request.connection())).ifPresent(timeouts -> {
+            request.response().headersEndHandler(sending -> {
+                beforeResponse.handle(request.response());
+                restart(request);
+            });
+            timeouts.unanswered = Optional.of(request);
+            handler.handle(request);
+        });
+    }
+
+    /** A response has begun, or a long one has made progress. */
+    static void restart(HttpServerRequest request) {
+        of(WebServer.channel(request.connection())).ifPresent(ConnectionTimeouts::responding);
+    }
+
+    /** Empty once the connection is closed or upgraded. */
+    private static Optional<ConnectionTimeouts> of(Channel channel) {
+        return Optional.ofNullable(channel.pipeline().get(ConnectionTimeouts.class));
     }
 
     @Override
@@ -47,12 +83,7 @@ final class ConnectionTimeouts extends ChannelInboundHandlerAdapter {
         cancel();
     }
 
-    /** No timeout applies from the end of this request to the start of its response. */
-    void handling(HttpServerRequest request) {
-        unanswered = Optional.of(request);
-    }
-
-    void responding() {
+    private void responding() {
         unanswered = Optional.empty();
         cancel();
         if (channel.isOpen()) {

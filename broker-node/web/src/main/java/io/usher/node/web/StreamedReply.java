@@ -55,7 +55,7 @@ public final class StreamedReply {
             }
             response.write(text)
                     .onSuccess(sent -> {
-                        WebServer.restartIdleTimeout(request.request());
+                        ConnectionTimeouts.restart(request.request());
                         source.requestNext();
                     })
                     .onFailure(lost -> source.cancel());

@@ -13,7 +13,6 @@ import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.net.KeyCertOptions;
@@ -163,13 +162,13 @@ public final class WebServer implements AutoCloseable {
 
     private Future<?> listen(HttpServerOptions options, Handler<HttpServerRequest> handler) {
         InetSocketAddress listen = settings.listen();
+        Handler<HttpServerRequest> timed =
+                ConnectionTimeouts.around(handler, response -> response.putHeader("date", DATE.format(Instant.now())));
         return vertx.createHttpServer(options)
-                .connectionHandler(connection -> channel(connection)
-                        .pipeline()
-                        .addFirst(new ConnectionTimeouts(
-                                channel(connection), settings.requestTimeout(), settings.idleTimeout())))
-                .requestHandler(request -> dispatch(request, handler))
-                .invalidRequestHandler(request -> dispatch(request, handler))
+                .connectionHandler(connection ->
+                        ConnectionTimeouts.install(connection, settings.requestTimeout(), settings.idleTimeout()))
+                .requestHandler(timed)
+                .invalidRequestHandler(timed)
                 .exceptionHandler(cause -> LOG.debug("an HTTP connection failed: {}", cause.toString()))
                 // With port 0 each event loop would get a port of its own.
                 .listen(
@@ -177,29 +176,6 @@ public final class WebServer implements AutoCloseable {
                                 ? SocketAddress.sharedRandomPort(
                                         1, listen.getAddress().getHostAddress())
                                 : SocketAddress.inetSocketAddress(listen));
-    }
-
-    private static void dispatch(HttpServerRequest request, Handler<HttpServerRequest> handler) {
-        ConnectionTimeouts timeouts = channel(request.connection()).pipeline().get(ConnectionTimeouts.class);
-        if (timeouts == null) {
-            // The connection is closed already.
-            return;
-        }
-        HttpServerResponse response = request.response();
-        response.headersEndHandler(sending -> {
-            response.putHeader("date", DATE.format(Instant.now()));
-            timeouts.responding();
-        });
-        timeouts.handling(request);
-        handler.handle(request);
-    }
-
-    /** A long response has made progress. Does nothing at other servers, whose idle timeout counts bytes. */
-    static void restartIdleTimeout(HttpServerRequest request) {
-        ConnectionTimeouts timeouts = channel(request.connection()).pipeline().get(ConnectionTimeouts.class);
-        if (timeouts != null) {
-            timeouts.responding();
-        }
     }
 
     /** Returns the event loop that serves a request. */

@@ -58,8 +58,7 @@ record DesktopRoute(
         context.request().pause();
         cookies.require(exchange)
                 .andThen(asked -> context.request().resume())
-                .compose(visitor -> context.request()
-                        .toWebSocket()
+                .compose(visitor -> exchange.toWebSocket()
                         .onSuccess(socket -> new DesktopRelay(
                                         context.vertx(), socket, connector, new Tab(this, exchange, visitor, socket))
                                 .start()))

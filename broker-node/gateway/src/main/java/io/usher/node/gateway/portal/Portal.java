@@ -1,5 +1,10 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.http.RequestBodies;
+import io.usher.node.web.ConnectionTimeouts;
+import java.util.List;
+import io.vertx.ext.web.Route;
+import java.time.Duration;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.config.PortalConfig;
@@ -39,8 +44,10 @@ import org.slf4j.LoggerFactory;
 public final class Portal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Portal.class);
 
-    /** The same as at a broker's port for JSON. */
-    private static final int BODY_BYTES = 128 << 10;
+    /** From the first byte of a request to its last. Enough for the largest one at 40 kbit/s. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    /** For a client to read a response, such as the RDP client's code on a slow line. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
     /** The page has its RDP client send half of this at most. */
     private static final int MESSAGE_BYTES = 64 << 10;
     /** Other servers of the same domain set cookies, too. */
@@ -54,6 +61,7 @@ public final class Portal implements AutoCloseable {
     private static final int MAX_THREADS = 8;
 
     private final Vertx vertx;
+    private final Router router;
     private final Path socket;
     private final Optional<Directory> directory;
     private final Optional<PortalTls> tls;
@@ -66,6 +74,7 @@ public final class Portal implements AutoCloseable {
         this.rules = new BrowserRules(host -> tls.isPresent() && tls.get().isTrusted(host), config.proxies());
         this.config = config;
         this.vertx = vertx;
+ this.router = Router.router(vertx);
         this.socket = socket;
         this.directory = directory;
     }
@@ -77,6 +86,10 @@ public final class Portal implements AutoCloseable {
      * @throws IOException if a file of the configuration cannot be used
      */
     public static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry) throws IOException {
+        return open(config, assigner, registry, REQUEST_TIMEOUT);
+    }
+
+    static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry, Duration requestTimeout) throws IOException {
         Optional<PortalTls> tls = config.tls().isPresent()
                 ? Optional.of(new PortalTls(config.tls().get()))
                 : Optional.empty();
@@ -95,10 +108,10 @@ public final class Portal implements AutoCloseable {
         Portal portal = new Portal(vertx, socket, directory, tls, config);
         PasswordChecks passwords =
                 new PasswordChecks(directory, Optional.of(assigner.brokers()).filter(hosts -> config.hostAccounts()));
-        Router router = portal.routes(assigner, passwords, provider, registry);
+        portal.addRoutes(assigner, passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
-                    () -> context -> Future.all(portal.listen(router, false), portal.listen(router, true)),
+                    () -> context -> Future.all(portal.listen(requestTimeout, false), portal.listen(requestTimeout, true)),
                     new DeploymentOptions().setInstances(threads)));
         } catch (CompletionException e) {
             portal.close();
@@ -121,7 +134,7 @@ public final class Portal implements AutoCloseable {
                 .setPerMessageWebSocketCompressionSupported(false);
     }
 
-    private Router routes(
+    private void addRoutes(
             Assigner assigner, PasswordChecks passwords, Optional<OidcClient> provider, PrometheusRegistry registry) {
         SiteClient brokers = assigner.brokers();
         Catalog catalog = new Catalog(brokers, assigner.gateway());
@@ -129,11 +142,10 @@ public final class Portal implements AutoCloseable {
         SignInCookies cookies = new SignInCookies(brokers, new AccountChecks(brokers, directory, provider));
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
-        Router router = Router.router(vertx);
         FileTokens tokens = new FileTokens(assigner, InstantSource.system());
         new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
-        router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES));
+        router.post().handler(new RequestBodies(exchange -> cookies.findInBackground(exchange).map(Optional::isPresent)));
         new SignInRoutes(
                         cookies,
                         passwords,
@@ -146,17 +158,16 @@ public final class Portal implements AutoCloseable {
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
-        addSockets(router, assigner, cookies, replies, metrics);
+        addSockets(assigner, cookies, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         new HealthRoute(brokers).addTo(router, vertx);
-        addPages(router);
+        addPages();
         // Otherwise Vert.x logs every malformed URL, and anyone can send those.
         router.errorHandler(400, replies::failed);
-        return router;
     }
 
     private void addSockets(
-            Router router, Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
+            Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
         HostConnector connector = new HostConnector(vertx, config.windows());
         ListenerProbes probes = new ListenerProbes(connector);
         router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
@@ -166,17 +177,18 @@ public final class Portal implements AutoCloseable {
         router.get("/api/heartbeat").handler(new HeartbeatRoute());
     }
 
-    private static void addPages(Router router) {
+    private void addPages() {
         router.getWithRegex("/console").handler(context -> context.redirect("/console/"));
         router.get("/console/*").handler(Replies.files("/console", StaticFiles.console()));
         router.get().handler(Replies.files("", new StaticFiles("/io/usher/node/gateway/portal/pages")));
     }
 
-    private Future<?> listen(Router router, boolean isSharedAddress) {
+    private Future<?> listen(Duration requestTimeout, boolean isSharedAddress) {
         HttpServerOptions options = options();
         tls.ifPresent(present -> present.secure(options, isSharedAddress));
         return vertx.createHttpServer(options)
-                .requestHandler(router)
+                .connectionHandler(connection -> ConnectionTimeouts.install(connection, requestTimeout, RESPONSE_TIMEOUT))
+.requestHandler(ConnectionTimeouts.around(router, response -> {}))
                 .exceptionHandler(cause -> LOG.debug("a browser's connection failed", cause))
                 .listen(SocketAddress.domainSocketAddress((isSharedAddress ? sharedSocket() : socket).toString()));
     }
@@ -188,6 +200,10 @@ public final class Portal implements AutoCloseable {
     public Path socket(InetAddress destination) {
         return tls.isPresent() && tls.get().isShared(destination) ? sharedSocket() : socket;
     }
+
+    List<Route> routes() {
+ return router.getRoutes();
+}
 
     private Path sharedSocket() {
         return socket.resolveSibling("all.sock");

@@ -60,8 +60,12 @@ final class SignInCookies {
 
     /** For a request that a page also makes by itself, and that must not keep an idle sign-in alive. */
     Future<Visitor> requireInBackground(Exchange exchange) {
-        return find(exchange, exchange.cookie(NAME).orElse(""), true)
+        return findInBackground(exchange)
                 .map(found -> found.orElseThrow(PortalException::signedOut));
+    }
+
+    Future<Optional<Visitor>> findInBackground(Exchange exchange) {
+        return find(exchange, exchange.cookie(NAME).orElse(""), true);
     }
 
     Future<Optional<Visitor>> find(Exchange exchange) {

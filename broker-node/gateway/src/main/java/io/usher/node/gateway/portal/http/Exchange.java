@@ -1,8 +1,12 @@
 package io.usher.node.gateway.portal.http;
 
+import io.netty.channel.Channel;
+import io.usher.node.web.ConnectionTimeouts;
+import io.usher.node.web.WebServer;
 import io.vertx.core.Future;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -88,6 +92,16 @@ public record Exchange(RoutingContext context) {
     /** Browsers accept a cookie with this prefix only from this exact host, not from others in the domain. */
     private String prefixed(String name) {
         return RequestSource.of(context).isSecure() ? "__Host-" + name : name;
+    }
+
+    /** Accepts the request for a WebSocket, which has timeouts of its own. */
+    public Future<ServerWebSocket> toWebSocket() {
+        Channel channel = WebServer.channel(context.request().connection());
+        return context.request().toWebSocket().andThen(upgrade -> {
+            if (upgrade.succeeded()) {
+                ConnectionTimeouts.remove(channel);
+            }
+        });
     }
 
     /** Continues with a broker's response on the request's event loop. */

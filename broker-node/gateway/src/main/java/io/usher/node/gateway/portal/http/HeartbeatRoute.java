@@ -18,7 +18,7 @@ public final class HeartbeatRoute implements Handler<RoutingContext> {
         if (!context.request().canUpgradeToWebSocket()) {
             throw PortalException.malformed("a WebSocket");
         }
-        context.request().toWebSocket().onSuccess(HeartbeatRoute::answer).onFailure(context::fail);
+        new Exchange(context).toWebSocket().onSuccess(HeartbeatRoute::answer).onFailure(context::fail);
     }
 
     private static void answer(ServerWebSocket socket) {

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class Replies {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
+    private static final String TOO_LARGE = "the request is too large, or your sign-in has ended";
+
     /** Verdicts on a user's own host that the request itself has woken. */
     private static final Set<String> WAKING = Set.of("OFF", "STARTING", "STOPPING", "RESETTING");
 
@@ -44,7 +46,10 @@ public final class Replies {
     /** Answers a request that has failed. */
     public void failed(RoutingContext context) {
         PortalException refusal = context.failure() == null || context.statusCode() < 500
-                ? new PortalException(context.statusCode(), "invalid_argument", "malformed request")
+                ? new PortalException(
+                        context.statusCode(),
+                        "invalid_argument",
+                        context.statusCode() == 413 ? TOO_LARGE : "malformed request")
                 : refusal(new Exchange(context), context.failure());
         if (!context.response().headWritten() && !context.response().closed()) {
             context.response().setStatusCode(refusal.status());

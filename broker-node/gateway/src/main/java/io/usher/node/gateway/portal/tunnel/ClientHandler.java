@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
+import io.usher.node.web.ConnectionTimeouts;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         ChannelPipeline pipeline = channel.pipeline();
         // A user may be idle. Keep-alives and the listener's TCP timeouts find a client that has vanished.
         pipeline.remove(IdleStateHandler.class);
+        ConnectionTimeouts.remove(channel);
         ClientHandler handler = new ClientHandler(role);
         pipeline.addBefore(pipeline.lastContext().name(), "tunnel", handler);
         channel.config().setAutoRead(role == Role.OUT);
