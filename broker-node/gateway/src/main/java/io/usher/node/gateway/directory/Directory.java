@@ -106,13 +106,18 @@ public final class Directory implements AutoCloseable {
      */
     public Optional<Person> checkAgain(String user, String password) throws DirectoryException {
         try {
-            return settings.access() instanceof DirectorySettings.SearchAccount
+            return hasSearchAccount()
                     ? ask(server -> new PasswordCheck(settings, server, user.strip()).lookUp())
                     : check(user, password);
         } catch (ExpiredPasswordException e) {
             // Signing in again leads to the change.
             return Optional.empty();
         }
+    }
+
+    /** Whether {@link #checkAgain} works without the user's password. */
+    public boolean hasSearchAccount() {
+        return settings.access() instanceof DirectorySettings.SearchAccount;
     }
 
     /** What is asked of one server. */

@@ -6,26 +6,30 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SignInStatus;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
 import io.usher.proto.v1.ConfirmSignInRequest;
 import io.usher.proto.v1.DeleteSignInRequest;
+import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks the directory or the provider again about a person who is signed in, when the site says that it is due. What
- * that takes is sealed with the sign-in's token, so it can happen only during a request of the browser. Thread-safe.
+ * that takes is sealed with the sign-in's token, so it can happen only for a request of the browser or an open tunnel.
+ * Thread-safe.
  */
 final class AccountChecks {
     private static final Logger LOG = LoggerFactory.getLogger(AccountChecks.class);
@@ -33,10 +37,11 @@ final class AccountChecks {
     /** A server that hangs must leave worker threads for other requests. */
     private static final int AT_ONCE = 8;
     /** How long a request waits for the result. The check goes on without it. */
-    private static final int PATIENCE_SECONDS = 5;
+    private static final int WAIT_SECONDS = 5;
 
     private static final String SECRET = "secret";
 
+    private final Vertx vertx;
     private final SiteClient brokers;
     private final Optional<Directory> directory;
     private final Optional<OidcClient> provider;
@@ -45,7 +50,8 @@ final class AccountChecks {
     /** An account that is still good, and the secret for its next check. */
     private record Standing(List<String> groups, String secret) {}
 
-    AccountChecks(SiteClient brokers, Optional<Directory> directory, Optional<OidcClient> provider) {
+    AccountChecks(Vertx vertx, SiteClient brokers, Optional<Directory> directory, Optional<OidcClient> provider) {
+        this.vertx = vertx;
         this.brokers = brokers;
         this.directory = directory;
         this.provider = provider;
@@ -67,34 +73,75 @@ final class AccountChecks {
         return sealed;
     }
 
+    /**
+     * Reads a sign-in, and checks its account if that is due. Empty if it has ended.
+     *
+     * @param withSecrets adds what the cookie holds
+     */
+    Future<Optional<Visitor>> findForBrowser(
+            String token, boolean isBackground, Function<SignIn, Visitor> withSecrets) {
+        return find(token, isBackground, methods(true), withSecrets);
+    }
+
+    /** The same for an .rdp file, which holds no password. */
+    Future<Optional<Visitor>> findForTunnel(String token, boolean isBackground) {
+        return find(token, isBackground, methods(false), signIn -> new Visitor(token, signIn, SignInSecrets.NONE));
+    }
+
+    private Future<Optional<Visitor>> find(
+            String token, boolean isBackground, List<SignIn.Method> checked, Function<SignIn, Visitor> visitorOf) {
+        GetSignInRequest request = GetSignInRequest.newBuilder()
+                .setToken(token)
+                .setBackground(isBackground)
+                .addAllCheckedMethods(checked)
+                .build();
+        return after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
+                .compose(answer -> {
+                    Visitor visitor = visitorOf.apply(answer.getSignIn());
+                    return answer.getCredential().isEmpty()
+                            ? Future.succeededFuture(Optional.of(visitor))
+                            : check(visitor, answer.getCredential());
+                })
+                .recover(AccountChecks::emptyIfEnded);
+    }
+
+    private static Future<Optional<Visitor>> emptyIfEnded(Throwable cause) {
+        return Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                ? Future.succeededFuture(Optional.empty())
+                : Future.failedFuture(cause);
+    }
+
+    private <T> Future<T> after(CompletionStage<T> call) {
+        return Future.fromCompletionStage(call, vertx.getOrCreateContext());
+    }
+
     /** Returns the methods for which this portal can take on a check now. */
-    List<SignIn.Method> methods() {
+    private List<SignIn.Method> methods(boolean hasPassword) {
         return running.get() >= AT_ONCE
                 ? List.of()
                 : Stream.of(
-                                directory.map(known -> SignIn.Method.METHOD_DIRECTORY),
+                                directory
+                                        .filter(known -> hasPassword || known.hasSearchAccount())
+                                        .map(known -> SignIn.Method.METHOD_DIRECTORY),
                                 provider.map(known -> SignIn.Method.METHOD_OPENID_CONNECT))
                         .flatMap(Optional::stream)
                         .toList();
     }
 
     /** Returns the visitor with the present groups; empty if the sign-in has ended. An outage ends none. */
-    Future<Optional<Visitor>> check(Exchange exchange, Visitor visitor, String credential) {
+    private Future<Optional<Visitor>> check(Visitor visitor, String credential) {
         running.incrementAndGet();
-        return exchange.context()
-                .vertx()
-                .executeBlocking(
+        return vertx.executeBlocking(
                         () -> ask(
                                 visitor,
                                 visitor.open(Seal.Purpose.CREDENTIAL, credential)
                                         .getString(SECRET)),
                         false)
                 .andThen(asked -> running.decrementAndGet())
-                .compose(standing ->
-                        standing.isPresent() ? confirm(exchange, visitor, standing.get()) : end(exchange, visitor))
+                .compose(standing -> standing.isPresent() ? confirm(visitor, standing.get()) : end(visitor))
                 .onFailure(cause -> LOG.warn(
                         "could not check the account of user='{}' again: {}", visitor.user(), cause.getMessage()))
-                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .timeout(WAIT_SECONDS, TimeUnit.SECONDS)
                 .otherwise(Optional.of(visitor));
     }
 
@@ -120,24 +167,22 @@ final class AccountChecks {
         return NameForm.spelling(name).equals(NameForm.spelling(visitor.user()));
     }
 
-    private Future<Optional<Visitor>> confirm(Exchange exchange, Visitor visitor, Standing standing) {
+    private Future<Optional<Visitor>> confirm(Visitor visitor, Standing standing) {
         ConfirmSignInRequest request = ConfirmSignInRequest.newBuilder()
                 .setToken(visitor.token())
                 .addAllGroups(standing.groups())
                 .setCredential(credential(visitor.seal(), standing.secret()))
                 .build();
-        return exchange.after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))
+        return after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))
                 .map(answer -> Optional.of(new Visitor(visitor.token(), answer.getSignIn(), visitor.secrets())))
-                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
-                        ? Future.succeededFuture(Optional.empty())
-                        : Future.failedFuture(cause));
+                .recover(AccountChecks::emptyIfEnded);
     }
 
-    private Future<Optional<Visitor>> end(Exchange exchange, Visitor visitor) {
+    private Future<Optional<Visitor>> end(Visitor visitor) {
         LOG.info("signing out user='{}', whom the directory or provider no longer accepts", visitor.user());
         DeleteSignInRequest request =
                 DeleteSignInRequest.newBuilder().setToken(visitor.token()).build();
-        return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
+        return after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
                 .map(Optional.empty());
     }
 }

@@ -60,6 +60,7 @@ final class FileTokens implements TunnelAdmission {
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})\\.([\\w-]{1,446})");
 
     private final Assigner assigner;
+    private final AccountChecks accounts;
     private final InstantSource clock;
     private final Cache<String, Usage> usages = CacheBuilder.newBuilder()
             .expireAfterWrite(LIFETIME)
@@ -69,8 +70,9 @@ final class FileTokens implements TunnelAdmission {
     /** How often a token was used at this gateway, and the session that it got last. */
     private record Usage(AtomicInteger tunnels, AtomicReference<String> session) {}
 
-    FileTokens(Assigner assigner, InstantSource clock) {
+    FileTokens(Assigner assigner, AccountChecks accounts, InstantSource clock) {
         this.assigner = assigner;
+        this.accounts = accounts;
         this.clock = clock;
     }
 
@@ -97,12 +99,18 @@ final class FileTokens implements TunnelAdmission {
             return Future.failedFuture(badToken());
         }
         return Future.fromCompletionStage(signIn(parts.group(1))
-                        .thenCompose(signIn -> assign(
-                                signIn,
-                                open(parts.group(1), signIn, parts.group(2)),
-                                client,
-                                HostFailover.first(assigner.reports()))))
+                        .thenApply(signIn -> open(parts.group(1), signIn, parts.group(2)))
+                        .thenCompose(file -> withAccountCheck(file)
+                                .thenCompose(signIn ->
+                                        assign(signIn, file, client, HostFailover.first(assigner.reports())))))
                 .recover(cause -> Future.failedFuture(refusal(cause)));
+    }
+
+    private CompletionStage<SignIn> withAccountCheck(FileToken token) {
+        return accounts.findForTunnel(token.signInToken(), true)
+                .map(found -> found.orElseThrow(() -> new RelayException("unauthenticated", "the sign-in has ended"))
+                        .signIn())
+                .toCompletionStage();
     }
 
     private FileToken open(String hash, SignIn signIn, String sealed) {
@@ -134,7 +142,10 @@ final class FileTokens implements TunnelAdmission {
                 .thenApply(answer -> {
                     usage.session().set(answer.getAssignment().getSession());
                     return target(
-                            answer.getAssignment(), failover, () -> assign(signIn, token, client, failover.next()));
+                            token,
+                            answer.getAssignment(),
+                            failover,
+                            () -> assign(signIn, token, client, failover.next()));
                 });
     }
 
@@ -191,8 +202,11 @@ final class FileTokens implements TunnelAdmission {
         return "the .rdp file of user='" + user + "' " + problem;
     }
 
-    private static TunnelTarget target(
-            Assignment assignment, HostFailover failover, Supplier<CompletionStage<TunnelTarget>> again) {
+    private TunnelTarget target(
+            FileToken token,
+            Assignment assignment,
+            HostFailover failover,
+            Supplier<CompletionStage<TunnelTarget>> again) {
         return new TunnelTarget(
                 assignment.getSession(),
                 AssigningRouter.endpoints(assignment).stream()
@@ -202,7 +216,9 @@ final class FileTokens implements TunnelAdmission {
                 cause -> failover.failed(assignment, cause)
                         .thenCompose(mayRetry -> mayRetry
                                 ? again.get().thenApply(Optional::of)
-                                : CompletableFuture.completedFuture(Optional.empty())));
+                                : CompletableFuture.completedFuture(Optional.empty())),
+                // An open tunnel counts as use of the sign-in, as an open tab does.
+                () -> accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent));
     }
 
     private CompletionStage<SignIn> signIn(String hash) {

@@ -1,10 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.portal.http.RequestBodies;
-import io.usher.node.web.ConnectionTimeouts;
-import java.util.List;
-import io.vertx.ext.web.Route;
-import java.time.Duration;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.config.PortalConfig;
@@ -12,10 +7,12 @@ import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.http.BrowserRules;
 import io.usher.node.gateway.portal.http.HeartbeatRoute;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.portal.http.RequestBodies;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.oidc.OidcClient;
+import io.usher.node.web.ConnectionTimeouts;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -24,14 +21,16 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -74,7 +73,7 @@ public final class Portal implements AutoCloseable {
         this.rules = new BrowserRules(host -> tls.isPresent() && tls.get().isTrusted(host), config.proxies());
         this.config = config;
         this.vertx = vertx;
- this.router = Router.router(vertx);
+        this.router = Router.router(vertx);
         this.socket = socket;
         this.directory = directory;
     }
@@ -89,7 +88,8 @@ public final class Portal implements AutoCloseable {
         return open(config, assigner, registry, REQUEST_TIMEOUT);
     }
 
-    static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry, Duration requestTimeout) throws IOException {
+    static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry, Duration requestTimeout)
+            throws IOException {
         Optional<PortalTls> tls = config.tls().isPresent()
                 ? Optional.of(new PortalTls(config.tls().get()))
                 : Optional.empty();
@@ -111,7 +111,8 @@ public final class Portal implements AutoCloseable {
         portal.addRoutes(assigner, passwords, provider, registry);
         try {
             join(vertx.deployVerticle(
-                    () -> context -> Future.all(portal.listen(requestTimeout, false), portal.listen(requestTimeout, true)),
+                    () -> context ->
+                            Future.all(portal.listen(requestTimeout, false), portal.listen(requestTimeout, true)),
                     new DeploymentOptions().setInstances(threads)));
         } catch (CompletionException e) {
             portal.close();
@@ -139,13 +140,16 @@ public final class Portal implements AutoCloseable {
         SiteClient brokers = assigner.brokers();
         Catalog catalog = new Catalog(brokers, assigner.gateway());
         PortalMetrics metrics = new PortalMetrics(registry);
-        SignInCookies cookies = new SignInCookies(brokers, new AccountChecks(brokers, directory, provider));
+        AccountChecks accounts = new AccountChecks(vertx, brokers, directory, provider);
+        SignInCookies cookies = new SignInCookies(brokers, accounts);
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
-        FileTokens tokens = new FileTokens(assigner, InstantSource.system());
+        FileTokens tokens = new FileTokens(assigner, accounts, InstantSource.system());
         new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
-        router.post().handler(new RequestBodies(exchange -> cookies.findInBackground(exchange).map(Optional::isPresent)));
+        router.post()
+                .handler(new RequestBodies(
+                        exchange -> cookies.findInBackground(exchange).map(Optional::isPresent)));
         new SignInRoutes(
                         cookies,
                         passwords,
@@ -166,8 +170,7 @@ public final class Portal implements AutoCloseable {
         router.errorHandler(400, replies::failed);
     }
 
-    private void addSockets(
-            Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
+    private void addSockets(Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
         HostConnector connector = new HostConnector(vertx, config.windows());
         ListenerProbes probes = new ListenerProbes(connector);
         router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
@@ -187,8 +190,9 @@ public final class Portal implements AutoCloseable {
         HttpServerOptions options = options();
         tls.ifPresent(present -> present.secure(options, isSharedAddress));
         return vertx.createHttpServer(options)
-                .connectionHandler(connection -> ConnectionTimeouts.install(connection, requestTimeout, RESPONSE_TIMEOUT))
-.requestHandler(ConnectionTimeouts.around(router, response -> {}))
+                .connectionHandler(
+                        connection -> ConnectionTimeouts.install(connection, requestTimeout, RESPONSE_TIMEOUT))
+                .requestHandler(ConnectionTimeouts.around(router, response -> {}))
                 .exceptionHandler(cause -> LOG.debug("a browser's connection failed", cause))
                 .listen(SocketAddress.domainSocketAddress((isSharedAddress ? sharedSocket() : socket).toString()));
     }
@@ -202,8 +206,8 @@ public final class Portal implements AutoCloseable {
     }
 
     List<Route> routes() {
- return router.getRoutes();
-}
+        return router.getRoutes();
+    }
 
     private Path sharedSocket() {
         return socket.resolveSibling("all.sock");

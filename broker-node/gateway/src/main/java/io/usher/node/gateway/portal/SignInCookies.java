@@ -60,8 +60,7 @@ final class SignInCookies {
 
     /** For a request that a page also makes by itself, and that must not keep an idle sign-in alive. */
     Future<Visitor> requireInBackground(Exchange exchange) {
-        return findInBackground(exchange)
-                .map(found -> found.orElseThrow(PortalException::signedOut));
+        return findInBackground(exchange).map(found -> found.orElseThrow(PortalException::signedOut));
     }
 
     Future<Optional<Visitor>> findInBackground(Exchange exchange) {
@@ -77,22 +76,7 @@ final class SignInCookies {
         if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
             return Future.succeededFuture(Optional.empty());
         }
-        String token = parts[0];
-        GetSignInRequest request = GetSignInRequest.newBuilder()
-                .setToken(token)
-                .setBackground(isBackground)
-                .addAllCheckedMethods(accounts.methods())
-                .build();
-        return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
-                .compose(answer -> {
-                    Visitor visitor = visitor(token, answer.getSignIn(), parts[1]);
-                    return answer.getCredential().isEmpty()
-                            ? Future.succeededFuture(Optional.of(visitor))
-                            : accounts.check(exchange, visitor, answer.getCredential());
-                })
-                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
-                        ? Future.succeededFuture(Optional.empty())
-                        : Future.failedFuture(cause));
+        return accounts.findForBrowser(parts[0], isBackground, signIn -> visitor(parts[0], signIn, parts[1]));
     }
 
     private static Visitor visitor(String token, SignIn signIn, String sealed) {

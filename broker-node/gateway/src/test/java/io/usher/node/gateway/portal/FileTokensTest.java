@@ -17,6 +17,7 @@ import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.ReportLogonResponse;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SignIn;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -44,6 +45,7 @@ class FileTokensTest {
     private static final InetAddress HERE = InetAddresses.forString("127.0.0.1");
     private static final String TOKEN_LINE = "gatewayaccesstoken:s:";
 
+    private final Vertx vertx = Vertx.vertx();
     private PortalFixture portal;
     private SiteClient brokers;
     private FileTokens other;
@@ -64,6 +66,7 @@ class FileTokensTest {
                         "other",
                         SessionReachability.ALWAYS,
                         new LogonReports(brokers, new PrometheusRegistry())),
+                new AccountChecks(vertx, brokers, Optional.empty(), Optional.empty()),
                 () -> Instant.now().plus(later));
     }
 
@@ -77,6 +80,7 @@ class FileTokensTest {
 
     @AfterAll
     void stop() throws IOException {
+        vertx.close().await();
         brokers.close();
         portal.close();
     }

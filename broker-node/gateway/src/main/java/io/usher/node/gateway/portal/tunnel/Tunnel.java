@@ -64,6 +64,20 @@ final class Tunnel {
         long interval = limits.keepAlive().toNanos();
         timers.add(
                 client.eventLoop().scheduleWithFixedDelay(this::keepAlive, interval, interval, TimeUnit.NANOSECONDS));
+        timers.add(client.eventLoop()
+                .scheduleWithFixedDelay(this::checkSignIn, interval / 2, interval / 2, TimeUnit.NANOSECONDS));
+    }
+
+    /** The tunnel stays open while the brokers are unavailable. */
+    private void checkSignIn() {
+        target.ifPresent(admitted -> admitted.isSignedIn()
+                .get()
+                .onSuccess(isSignedIn -> {
+                    if (!isSignedIn) {
+                        execute(() -> fail(TunnelFailure.SIGNED_OUT, "the sign-in for " + admitted + " has ended"));
+                    }
+                })
+                .onFailure(cause -> LOG.debug("could not check the sign-in for {}", admitted, cause)));
     }
 
     private void require(State reached, Duration limit) {

@@ -11,6 +11,7 @@ enum TunnelFailure {
     TIMEOUT,
     NO_TOKEN,
     TOKEN_REFUSED,
+    SIGNED_OUT,
     HOST_UNREACHABLE,
     INTERNAL;
 

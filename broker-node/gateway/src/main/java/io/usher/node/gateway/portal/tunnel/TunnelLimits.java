@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param burst those beyond that, of all addresses together
  * @param toPresentToken from the HTTP request
  * @param toConnect from the HTTP request to the client's first RDP packet
- * @param keepAlive interval between keep-alive packets
+ * @param keepAlive interval between keep-alive packets; the sign-in is checked twice as often
  */
 public record TunnelLimits(
         int pending,

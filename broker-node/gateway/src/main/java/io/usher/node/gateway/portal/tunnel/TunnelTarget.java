@@ -1,10 +1,12 @@
 package io.usher.node.gateway.portal.tunnel;
 
 import io.usher.node.config.Address;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The host that a tunnel leads to.
@@ -13,12 +15,14 @@ import java.util.function.Function;
  * @param addresses of the agent's RDP listener, in order of preference; at least one
  * @param ticket replaces the routing token in the client's first RDP packet
  * @param fallback reports that the host has failed before its first response, and returns the next target, if any
+ * @param isSignedIn asks whether the sign-in behind the tunnel still lasts
  */
 public record TunnelTarget(
         String session,
         List<Address> addresses,
         String ticket,
-        Function<Throwable, CompletionStage<Optional<TunnelTarget>>> fallback) {
+        Function<Throwable, CompletionStage<Optional<TunnelTarget>>> fallback,
+        Supplier<Future<Boolean>> isSignedIn) {
     public TunnelTarget {
         addresses = List.copyOf(addresses);
     }

@@ -100,7 +100,13 @@ final class TunnelFixture implements Closeable {
     }
 
     private static TunnelTarget target(List<Address> addresses, String ticket, Optional<TunnelTarget> next) {
-        return new TunnelTarget("s", addresses, ticket, cause -> CompletableFuture.completedFuture(next));
+        return new TunnelTarget(
+                "s",
+                addresses,
+                ticket,
+                cause -> CompletableFuture.completedFuture(next),
+                // No tunnel may close just because the brokers are unavailable.
+                () -> Future.failedFuture("no broker"));
     }
 
     TunnelClient.Route from(String address) {
