@@ -5,7 +5,7 @@
 #   can_run_desktops         # status 0 if this machine could run them once the tools are there
 #   run_desktop_demo ROOT STAY    # the demo itself
 
-DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool import socat openssl)
+DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool xprintidle import socat openssl)
 DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 # For published applications: what a host needs to show them, and some to publish.
 DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)

@@ -41,6 +41,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Power management takes account of load, preferences, logins, schedules and failed drivers. */
     public static final FeatureLevel REVISED_POWER = new FeatureLevel(5);
 
+    /** Pools have an idle timeout. */
+    public static final FeatureLevel IDLE_TIMEOUT = new FeatureLevel(5);
+
     /** One address for all gateways. */
     public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
 

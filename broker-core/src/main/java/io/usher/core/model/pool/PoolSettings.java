@@ -145,6 +145,9 @@ public record PoolSettings(
 
     /** The feature level that a site must have for them. */
     public FeatureLevel needs() {
+        if (sessions.idleTimeout().isPresent()) {
+            return FeatureLevel.IDLE_TIMEOUT;
+        }
         return power.isPresent() ? FeatureLevel.POWER : FeatureLevel.FIRST;
     }
 }

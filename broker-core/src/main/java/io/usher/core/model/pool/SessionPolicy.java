@@ -1,5 +1,6 @@
 package io.usher.core.model.pool;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Range;
 import io.usher.core.model.session.ReconnectMatch;
 import io.usher.core.model.session.UserLimit;
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param sessionSharing whether further applications of a user run in the user's session of another application there.
  *     Of no effect with one session per user, where all of them do
  * @param prelaunchHold how long a prelaunched session is held, 1 min to 24 h
+ * @param idleTimeout time without input after which a user is disconnected, 10 s to 7 days; empty for no limit
  */
 public record SessionPolicy(
         boolean oneSessionPerUser,
         Optional<ReconnectMatch> reconnectMatch,
         UserLimit userLimit,
         boolean sessionSharing,
-        Duration prelaunchHold) {
+        Duration prelaunchHold,
+        @AddedLater(level = 5) Optional<Duration> idleTimeout) {
 
     /** How long a prelaunched session is held by default. */
     public static final Duration DEFAULT_PRELAUNCH_HOLD = Duration.ofMinutes(10);
@@ -35,10 +38,27 @@ public record SessionPolicy(
 
     public SessionPolicy {
         Range.require("prelaunch hold time", prelaunchHold, MIN_HOLD, MAX_HOLD);
+        idleTimeout.ifPresent(SessionPolicy::requireIdleTimeout);
+    }
+
+    /** A policy without an idle timeout. */
+    public SessionPolicy(
+            boolean oneSessionPerUser,
+            Optional<ReconnectMatch> reconnectMatch,
+            UserLimit userLimit,
+            boolean sessionSharing,
+            Duration prelaunchHold) {
+        this(oneSessionPerUser, reconnectMatch, userLimit, sessionSharing, prelaunchHold, Optional.empty());
     }
 
     /** A policy under which every application has a session of its own. */
     public SessionPolicy(boolean oneSessionPerUser, Optional<ReconnectMatch> reconnectMatch, UserLimit userLimit) {
         this(oneSessionPerUser, reconnectMatch, userLimit, false, DEFAULT_PRELAUNCH_HOLD);
+    }
+
+    /** Returns a valid idle timeout, and throws for any other. */
+    public static Duration requireIdleTimeout(Duration timeout) {
+        Range.require("idle timeout", timeout, Duration.ofSeconds(10), Duration.ofDays(7));
+        return timeout;
     }
 }

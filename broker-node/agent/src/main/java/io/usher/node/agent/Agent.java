@@ -229,7 +229,10 @@ public final class Agent implements AutoCloseable {
             case REGISTERED -> registered(message.getRegistered());
             case LEASE_RENEWED -> renewed(message.getLeaseRenewed());
             case REDEEM_RESULT -> redemptions.answered(message.getRedeemResult(), now);
-            case INVENTORY_TAKEN -> inventories.answered(message.getInventoryTaken());
+            case INVENTORY_TAKEN -> {
+                inventories.answered(message.getInventoryTaken());
+                helpers.answered(message.getInventoryTaken());
+            }
             case ORDERS_WAITING -> inventories.due();
             case TICKET_KEYS -> {
                 verifier.trust(BrokerLink.keys(message.getTicketKeys()));

@@ -147,6 +147,10 @@ final class Presence {
                 .ifPresent(superseded::add);
     }
 
+    boolean expectsPortalLogon(String session) {
+        return portalLogons.contains(session);
+    }
+
     /** Returns, once, whether a portal has prepared a logon to sessions/{session}. */
     boolean takePortalLogon(String session) {
         return portalLogons.remove(session);

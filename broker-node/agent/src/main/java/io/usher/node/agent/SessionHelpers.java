@@ -1,7 +1,9 @@
 package io.usher.node.agent;
 
+import com.google.protobuf.util.Durations;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.Fence;
+import io.usher.node.agent.idle.IdleWatch;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.launch.Launches;
 import io.usher.node.agent.session.HostConnection;
@@ -14,6 +16,7 @@ import io.usher.node.process.BootClock;
 import io.usher.node.ticket.Ticket;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
+import io.usher.proto.v1.ConnectResponse.InventoryTaken;
 import io.usher.proto.v1.ConnectResponse.RedeemResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs {@link Launches} and the {@link OwnerCheck} on the agent's loop, and keeps track of whether the host has the
- * session helper. Does nothing on a host without xrdp. Used by the loop alone.
+ * Runs {@link Launches}, the {@link OwnerCheck} and the {@link IdleWatch} on the agent's loop, and keeps track of
+ * whether the host has the session helper. Does nothing on a host without xrdp. Used by the loop alone.
  */
 final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private static final Logger LOG = LoggerFactory.getLogger(SessionHelpers.class);
@@ -44,6 +47,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private final AgentLoop loop;
     private final Presence presence;
     private final Wiring wiring;
+    private final IdleWatch idle;
     private final Launches launches = new Launches(this);
     private final OwnerCheck owners = new OwnerCheck(this);
     private Optional<String> problem = Optional.empty();
@@ -67,6 +71,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         this.loop = loop;
         this.presence = presence;
         this.wiring = wiring;
+        this.idle = new IdleWatch(source, clock, loop, loop::atSource);
     }
 
     /** Starts the regular checks. Called off the loop, so that the first one comes before the first registration. */
@@ -128,7 +133,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     List<InventoryEntry> inventory() {
         return xrdp.isEmpty()
                 ? entries()
-                : entries().stream().map(launches::describe).toList();
+                : entries().stream().map(launches::describe).map(idle::describe).toList();
     }
 
     /** Takes the brokers' answer to a ticket whose user has been admitted. */
@@ -136,6 +141,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         if (xrdp.isPresent()) {
             String session = AgentResourceNames.session(ticket.session());
             Duration now = clock.sinceBoot();
+            idle.admitted(session, presence.expectsPortalLogon(session));
             // A new desktop proves the password by itself.
             boolean awaitsLogon = owners.admitted(ticket, result, now)
                     && presence.desktop(session).isPresent();
@@ -155,8 +161,14 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         owners.left(ticket, clock.sinceBoot());
     }
 
+    /** Takes the brokers' answer to an inventory. */
+    void answered(InventoryTaken taken) {
+        idle.setTimeout(Duration.ofMillis(Durations.toMillis(taken.getIdleTimeout())));
+    }
+
     /** Takes a new list of sessions. */
     void observed(List<ObservedSession> sessions) {
+        idle.observed(sessions, this::entries);
         if (xrdp.isPresent()) {
             owners.observed(sessions, clock.sinceBoot());
             launches.update(clock.sinceBoot());

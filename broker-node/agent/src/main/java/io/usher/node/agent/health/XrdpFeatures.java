@@ -6,6 +6,7 @@ import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionScripts;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.agent.session.XIdleTime;
 import io.usher.proto.v1.HostCheckResult.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                                 extras.hasSound(),
                                 "with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp")),
                 feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
+                feature("idle timeout", unless(helper.has(XIdleTime.PROGRAM), "install " + XIdleTime.PROGRAM)),
                 feature("screen sharing", sharingProblem())));
         List<Integer> orphans =
                 sessions.xrdp().orphans().values().stream().sorted().toList();

@@ -50,10 +50,14 @@ public record HelperSetup(Path sesmanFile, List<Path> searchPath, Path socket) {
     /** Returns the packages that the helper needs and the machine lacks, by their names in Debian. */
     public List<String> missingPackages() {
         return PROGRAMS.stream()
-                .filter(program -> searchPath.stream()
-                        .noneMatch(directory -> Files.isExecutable(directory.resolve(program.name()))))
+                .filter(program -> !has(program.name()))
                 .map(Program::debianPackage)
                 .toList();
+    }
+
+    /** Whether a program is installed. */
+    public boolean has(String program) {
+        return searchPath.stream().anyMatch(directory -> Files.isExecutable(directory.resolve(program)));
     }
 
     /** Returns why new sessions do not run the helper and what to do about it; empty if they do. */

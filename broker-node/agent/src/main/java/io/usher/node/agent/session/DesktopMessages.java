@@ -12,10 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Shows messages in windows on X displays, by running the installation's {@code show-message} as the user who owns the
- * display. A window stays until the user closes it, for an hour at most. Safe for use by several threads.
+ * display. A window stays until the user closes it or it expires. Safe for use by several threads.
  */
 final class DesktopMessages {
-    private static final Duration MAX_TIME_OPEN = Duration.ofHours(1);
     /** A window that still exists after this time is shown: failures come at once. */
     private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -52,7 +51,8 @@ final class DesktopMessages {
      */
     void show(String user, int display, UserMessage message) throws SessionSourceException {
         List<String> command = new ArrayList<>(List.of(runuser, "-u", user, "--", "env", "DISPLAY=:" + display));
-        command.addAll(List.of("sh", "-c", SCRIPT, "sh", Long.toString(MAX_TIME_OPEN.toSeconds()), program.toString()));
+        command.addAll(List.of(
+                "sh", "-c", SCRIPT, "sh", Long.toString(message.lifetime().toSeconds()), program.toString()));
         try {
             Process window = new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

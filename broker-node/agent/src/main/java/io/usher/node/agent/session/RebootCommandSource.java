@@ -50,6 +50,11 @@ public record RebootCommandSource(SessionSource source, List<String> rebootComma
     }
 
     @Override
+    public Duration idleTime(ObservedSession session) throws SessionSourceException {
+        return source.idleTime(session);
+    }
+
+    @Override
     public void end(String key) throws SessionSourceException {
         source.end(key);
     }

@@ -59,6 +59,15 @@ public interface SessionSource {
     }
 
     /**
+     * Returns the time since the last input on a session's display.
+     *
+     * @throws SessionSourceException if that cannot be found out, or this source does not support it
+     */
+    default Duration idleTime(ObservedSession session) throws SessionSourceException {
+        throw SessionSourceException.unsupported("measure idle time");
+    }
+
+    /**
      * Ends a session and everything that runs in it. Returns when the request was made; {@link #observe()} shows
      * whether the session has ended. A key that no longer exists is no error.
      *

@@ -171,6 +171,11 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     @Override
+    public Duration idleTime(ObservedSession session) throws SessionSourceException {
+        return XIdleTime.of(session.user(), session.display().orElseThrow());
+    }
+
+    @Override
     public void end(String key) throws SessionSourceException {
         try {
             Look look = look(key);

@@ -13,6 +13,7 @@ import io.usher.node.cli.option.DedicationOptions;
 import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.InheritableLimit;
 import io.usher.node.cli.option.NameConverter;
+import io.usher.node.cli.option.OptionalDuration;
 import io.usher.node.cli.option.RouteOptions;
 import io.usher.node.cli.option.TimeoutOptions;
 import io.usher.node.cli.option.WordConverter;
@@ -147,6 +148,14 @@ public final class PoolCommand extends CommandGroup {
                 description = "How long a ticket is valid, 1s to 60s. Default for a new pool: 30s.")
         private Optional<Duration> ticketLifetime = Optional.empty();
 
+        @Option(
+                names = "--idle-timeout",
+                paramLabel = "DURATION",
+                converter = OptionalDuration.Converter.class,
+                description = "Time without input after which a user is disconnected, with a warning before, 10s to"
+                        + " 7d; or never. Default for a new pool: never.")
+        private Optional<OptionalDuration> idleTimeout = Optional.empty();
+
         @Mixin
         private RouteOptions routes;
 
@@ -169,6 +178,7 @@ public final class PoolCommand extends CommandGroup {
             Fields fields = dedication.fill(routes.fill(new Fields(), pool::addAllRoutes), pool);
             fields = power.fill(counters.fill(fields, pool), pool);
             return timeouts.fill(autoscale.fill(fields, pool), pool::setLingerTimeout, pool::setDisconnectedTimeout)
+                    .set("idle_timeout", idleTimeout, time -> time.give(pool::setIdleTimeout))
                     .set("description", description, pool::setDescription)
                     .set("method", method, pool::setMethod)
                     .set("one_session_per_user", oneSessionPerUser, pool::setOneSessionPerUser)

@@ -1,30 +1,14 @@
 package io.usher.node.cli.option;
 
 import com.google.protobuf.util.Durations;
-import io.usher.node.config.DurationText;
 import io.usher.proto.v1.Dedication;
 import io.usher.proto.v1.Pool;
 import java.time.Duration;
 import java.util.Optional;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** Options for dedicated hosts, session sharing and prelaunch. */
 public final class DedicationOptions {
-
-    /** How long something is kept; empty for ever. */
-    private record Keeping(Optional<Duration> time) {}
-
-    /** Reads a duration, or {@code never}. */
-    static final class KeepingConverter implements ITypeConverter<Keeping> {
-        @Override
-        public Keeping convert(String text) {
-            return new Keeping(
-                    text.equalsIgnoreCase("never")
-                            ? Optional.empty()
-                            : Optional.of(Conversion.of(text, DurationText::parse)));
-        }
-    }
 
     @Option(
             names = "--dedicated",
@@ -38,10 +22,10 @@ public final class DedicationOptions {
     @Option(
             names = "--binding-unused",
             paramLabel = "DURATION",
-            converter = KeepingConverter.class,
+            converter = OptionalDuration.Converter.class,
             description = "Time without a session on its host after which a binding is deleted, 1m to 3650d; or"
                     + " never. Default for a new pool: never.")
-    private Optional<Keeping> unused = Optional.empty();
+    private Optional<OptionalDuration> unused = Optional.empty();
 
     @Option(
             names = "--session-sharing",
@@ -63,12 +47,6 @@ public final class DedicationOptions {
         return fields.set("dedicated", dedicated, pool::setDedicated)
                 .set("session_sharing", sharing, pool::setSessionSharing)
                 .set("prelaunch_hold", hold.map(Duration::toMillis).map(Durations::fromMillis), pool::setPrelaunchHold)
-                .set(
-                        "binding_unused",
-                        unused,
-                        keeping -> keeping.time()
-                                .map(Duration::toMillis)
-                                .map(Durations::fromMillis)
-                                .ifPresent(pool::setBindingUnused));
+                .set("binding_unused", unused, time -> time.give(pool::setBindingUnused));
     }
 }

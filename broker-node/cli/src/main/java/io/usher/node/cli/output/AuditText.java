@@ -23,6 +23,7 @@ public final class AuditText {
     /** Fields that hold a span. */
     static final Set<String> SPANS = Set.of(
             "bindingUnused",
+            "idleTimeout",
             "failbackAfter",
             "signInIdleTimeout",
             "signInLifetime",

@@ -103,7 +103,8 @@ record SettingReader(Instant now, Consumer<String> doubts) {
 
     private static boolean isDefault(SettingKey key, String text) {
         FieldDescriptor field = key.field();
-        boolean isEndless = text.equalsIgnoreCase("never") && field.getName().equals("binding_unused");
+        boolean isEndless = text.equalsIgnoreCase("never")
+                && Set.of("binding_unused", "idle_timeout").contains(field.getName());
         return text.isEmpty()
                 || (text.equalsIgnoreCase("inherit") && INHERITED.contains(field.getName()))
                 || (text.equalsIgnoreCase("none") && field.isRepeated())

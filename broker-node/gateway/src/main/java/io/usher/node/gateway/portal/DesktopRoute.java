@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import com.google.common.hash.HashCode;
 import com.google.common.primitives.Ints;
+import com.google.protobuf.util.Durations;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
@@ -134,6 +135,7 @@ record DesktopRoute(
             if (exchange.context().queryParams().contains("describe-host") && !socket.isClosed()) {
                 socket.writeTextMessage(
                         JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound())
+                                .put("idleTimeout", Durations.toMillis(host.getIdleTimeout()))
                                 .put("isAgentless", !host.getHostName().isEmpty())
                                 .encode());
             }

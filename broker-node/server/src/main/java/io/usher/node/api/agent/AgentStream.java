@@ -22,6 +22,7 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.AgentMapping;
+import io.usher.node.api.mapping.PoolMapping;
 import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Freshness;
@@ -341,12 +342,16 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             // Orders that are given from here on may be missing in this inventory.
             ordersSent = false;
         }
+        Call call = calls.open(TIMEOUT);
+        var idleTimeout = call.read(Freshness.STALE, view -> PoolMapping.idleTimeout(view, speaker.host()));
         return inventories
-                .take(calls.open(TIMEOUT), inventory, speaker.host(), speaker.incarnation())
-                .thenAccept(reply -> {
+                .take(call, inventory, speaker.host(), speaker.incarnation())
+                .thenAcceptBoth(idleTimeout, (reply, timeout) -> {
                     if (reply instanceof InventoryTaken taken) {
+                        var answer = AgentMapping.toProto(taken, inventory.getEpoch()).toBuilder();
+                        timeout.value().ifPresent(answer::setIdleTimeout);
                         send(ConnectResponse.newBuilder()
-                                .setInventoryTaken(AgentMapping.toProto(taken, inventory.getEpoch()))
+                                .setInventoryTaken(answer)
                                 .build());
                     } else if (reply instanceof Refusal refusal && !haveRegisterIfDue(refusal)) {
                         throw ApiException.of(refusal);

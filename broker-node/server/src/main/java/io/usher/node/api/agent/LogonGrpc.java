@@ -21,6 +21,7 @@ import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.ActionMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.api.mapping.PoolMapping;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
@@ -198,11 +199,21 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                                         permit.question(session, request),
                                         call.deadline())
                                 .thenApply(answer -> prepared(session.host(), answer))
+                                .thenCompose(logon -> withIdleTimeout(call, session.host(), logon))
                                 .thenCompose(logon -> permit.isRecorded()
                                         ? recorded(call, id, logon)
                                         : CompletableFuture.completedFuture(logon));
                     });
         });
+    }
+
+    private static CompletionStage<PrepareLogonResponse> withIdleTimeout(
+            Call call, HostId host, PrepareLogonResponse logon) {
+        return call.read(Freshness.STALE, view -> PoolMapping.idleTimeout(view, host))
+                .thenApply(found -> found.value()
+                        .map(timeout ->
+                                logon.toBuilder().setIdleTimeout(timeout).build())
+                        .orElse(logon));
     }
 
     /** A portal gets no logon that is not on record. */

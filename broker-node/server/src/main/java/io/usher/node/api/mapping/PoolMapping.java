@@ -3,6 +3,7 @@ package io.usher.node.api.mapping;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.CreatePool;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.AutoscalePolicy;
@@ -18,6 +19,7 @@ import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.session.ReconnectMatch;
 import io.usher.core.model.session.UserLimit;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.counts.PoolCounts;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
@@ -113,7 +115,13 @@ public final class PoolMapping {
                         pool.hasPrelaunchHold()
                                 ? Times.duration(pool.getPrelaunchHold())
                                 : SessionPolicy.DEFAULT_PRELAUNCH_HOLD));
-        return () -> new SessionPolicy(oneSession, match.get(), limit.get(), pool.getSessionSharing(), hold.get());
+        Supplier<Optional<Duration>> idle = checks.check(
+                "pool.idle_timeout",
+                () -> HostPolicyMapping.given(pool.hasIdleTimeout(), pool.getIdleTimeout())
+                        .map(Times::duration)
+                        .map(SessionPolicy::requireIdleTimeout));
+        return () -> new SessionPolicy(
+                oneSession, match.get(), limit.get(), pool.getSessionSharing(), hold.get(), idle.get());
     }
 
     /** The limit is checked by the core's own record. */
@@ -185,6 +193,7 @@ public final class PoolMapping {
                 .addAllRoutes(RouteMapping.toProto(settings.routes()))
                 .setEtag(etag(pool.changed()));
         settings.sessions().reconnectMatch().map(LimitMapping::toProto).ifPresent(builder::setReconnectMatch);
+        settings.sessions().idleTimeout().map(Times::of).ifPresent(builder::setIdleTimeout);
         settings.hosts().pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(settings.hosts().timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
         CounterMapping.fill(settings.counters(), builder);
@@ -211,6 +220,14 @@ public final class PoolMapping {
                 .setWaitingCount(counted.waiting());
         counted.pool().seatCost().map(CounterMapping::toProto).ifPresent(builder::setSeatCost);
         return builder.build();
+    }
+
+    /** Returns the idle timeout of a host's pool. */
+    public static Optional<com.google.protobuf.Duration> idleTimeout(BrokerView view, HostId host) {
+        return view.host(host)
+                .flatMap(found -> view.pool(found.pool()))
+                .flatMap(pool -> pool.settings().sessions().idleTimeout())
+                .map(Times::of);
     }
 
     static String etag(LogPosition changed) {

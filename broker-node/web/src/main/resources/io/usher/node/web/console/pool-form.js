@@ -9,6 +9,7 @@ import { WORDS, count, id, many, word } from "./words.js";
  * @property {string} method
  * @property {number} maxSessionsPerHost 0 for the site's
  * @property {number} minOpenHosts
+ * @property {number | null} idleTimeout null for never
  * @property {number | null} disconnectedTimeout
  * @property {number | null} lingerTimeout
  * @property {boolean} oneSessionPerUser
@@ -28,6 +29,7 @@ const OPTIONS = [
   ["method", (pool) => option("method", word("BalancingMethod", pool.method))],
   ["maxSessionsPerHost", (pool) => option("max-sessions-per-host", pool.maxSessionsPerHost || "inherit")],
   ["minOpenHosts", (pool) => option("min-open-hosts", pool.minOpenHosts)],
+  ["idleTimeout", (pool) => option("idle-timeout", timeoutText(pool.idleTimeout ?? 0))],
   ["disconnectedTimeout", (pool) => option("disconnected-timeout", timeoutText(pool.disconnectedTimeout) || "inherit")],
   ["lingerTimeout", (pool) => option("linger-timeout", timeoutText(pool.lingerTimeout) || "inherit")],
   ["oneSessionPerUser", (pool) => option("one-session-per-user", pool.oneSessionPerUser)],
@@ -52,7 +54,7 @@ export function editPool(pool, defaults) {
         throw new Objection("no changes yet", "notice");
       }
       const json = {
-        ...wanted,
+        ...wanted, idleTimeout: duration(wanted.idleTimeout),
         disconnectedTimeout: duration(wanted.disconnectedTimeout), lingerTimeout: duration(wanted.lingerTimeout)
       };
       const changes = Object.fromEntries(fields.map((field) => [field, json[field]]));
@@ -108,6 +110,10 @@ function sessionFields(pool, defaults) {
   const allowsSeveral = (/** @type {Values} */ values) => !values.oneSessionPerUser;
   return [
     {
+      name: "idleTimeout", label: "Idle timeout", isOptional: true, value: timeoutText(pool.idleTimeout),
+      hint: "Warns a user who gives no input, and disconnects them after this time, such as 30m. Empty for never."
+    },
+    {
       name: "disconnectedTimeout", label: "Disconnected timeout", isOptional: true,
       value: timeoutText(pool.disconnectedTimeout),
       hint: "Logs off a disconnected session after this time, such as 90m, 8h, 2d or never. "
@@ -141,6 +147,7 @@ function settingsOf(values, pool) {
     ...values,
     maxSessionsPerHost: Number(values.maxSessionsPerHost),
     minOpenHosts: Number(values.minOpenHosts),
+    idleTimeout: secondsOf(values.idleTimeout) || null,
     disconnectedTimeout: secondsOf(values.disconnectedTimeout),
     lingerTimeout: secondsOf(values.lingerTimeout),
     userSessionLimit: Number(several.userSessionLimit),
@@ -179,6 +186,8 @@ function consequences(before, after, defaults) {
   };
   const [disconnected, linger] = [shortened("disconnectedTimeout"), shortened("lingerTimeout")];
   return [
+    after.idleTimeout !== null && before.idleTimeout === null
+      && "A browser that is still signed in can reconnect with a click, so also set an idle timeout for sign-ins.",
     disconnected && `Sessions that are disconnected for ${disconnected} will be logged off, existing ones too. `
       + "Unsaved work in them is lost.",
     linger && `Application sessions that are unused for ${linger} will be logged off, existing ones too.`,

@@ -71,6 +71,7 @@ function columns(defaults) {
       head: "Sessions per user",
       cell: ({ oneSessionPerUser, userSessionLimit }) => oneSessionPerUser ? "1" : userSessionLimit || "no limit"
     },
+    { head: "Idle timeout", cell: ({ idleTimeout }) => timeoutText(idleTimeout ?? 0) },
     { head: "Disconnected timeout", cell: timeout("disconnectedTimeout") },
     { head: "Linger timeout", cell: timeout("lingerTimeout") },
     { head: "Min. open hosts", cell: ({ minOpenHosts }) => count(minOpenHosts) },

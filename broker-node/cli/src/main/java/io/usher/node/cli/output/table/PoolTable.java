@@ -57,6 +57,7 @@ public final class PoolTable {
                     Column.wide("RESET-AFTER-LOG-OFF", pool -> pool.getResetAfterLogOff() ? "yes" : "no"),
                     Column.wide("STOP-AGENTLESS", pool -> pool.getStopAgentless() ? "yes" : "no"),
                     Column.wide("ROUTES", pool -> RouteText.of(pool.getRoutesList())),
+                    Column.wide("IDLE", pool -> Wording.timeout(true, pool.getIdleTimeout())),
                     Column.wide("LINGER", pool -> Wording.timeout(pool.hasLingerTimeout(), pool.getLingerTimeout())),
                     Column.wide(
                             "DISCONNECTED",

@@ -7,6 +7,7 @@ import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { isTransferring, transferFiles } from "./files.js";
 import { awaitPicture, explainBlackPicture } from "./first-picture.js";
+import { IDLE, IdleTimer } from "./idle.js";
 import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
@@ -42,7 +43,9 @@ await setUpToolbar(screen, () => onChange());
 setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
 // The first click is the one that has loaded this page.
 for (let clicked = 0; ; clicked = performance.now()) {
-  const reason = await work(new Logon(clicked)).catch(reasonOf);
+  const idle = new IdleTimer();
+  const reason = await work(new Logon(clicked), idle).catch(reasonOf);
+  idle.stop();
   dropPicture();
   const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
   if (!goesOn) {
@@ -67,11 +70,11 @@ function reasonOf(error) {
 }
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
-async function work(logon) {
+async function work(logon, idle) {
   let seat = await obtainSeat(opening);
   const retries = new Retries();
   for (;;) {
-    const end = await attemptLogon(logon, opening, seat, (watch) => connect(seat, logon, watch));
+    const end = await attemptLogon(logon, opening, seat, (watch) => connect(seat, logon, watch, idle));
     const { reason, wasShown } = await explain(seat, end);
     if (reason === OTHER_HOST) {
       seat = await obtainSeat(opening);
@@ -84,6 +87,9 @@ async function work(logon) {
       return logon.explanation ?? reason;
     }
     const state = await retries.awaitState(seat, reason);
+    if (idle.hasExpired) {
+      return IDLE;
+    }
     // Only now is a gateway known to answer at the address.
     openAhead(LAYOUTS[byId("keyboard").value]);
     await opening.refresh(seat);
@@ -140,7 +146,7 @@ function settingsChanged(used, seat, isShown) {
   });
 }
 
-async function connect(seat, logon, watch) {
+async function connect(seat, logon, watch, idle) {
   const { launch, blocked = [] } = seat;
   const isReturn = Boolean(opening.session);
   const used = settings();
@@ -165,13 +171,15 @@ async function connect(seat, logon, watch) {
   const onConnected = (host) => {
     makeOpaque();
     transferFiles(host.files, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
+    idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);
     watch.start(host, () => onDesktop(host));
     opening.watch({ launch }, connection.signal, watch);
   };
   const isReplaceable = () => isShown() && !isTransferring();
+  const interruption = Promise.race([changed, switched, watch.failure, idle.expiry]);
   const reason = await untilCrash(() => screen.showDesktop(
-    { ...used, launch, onConnected, isReplaceable, interruption: Promise.race([changed, switched, watch.failure]) }));
+    { ...used, launch, onConnected, isReplaceable, interruption }));
   onSwitch = undefined;
   connection.abort();
   if (picture && reason !== "changed") {

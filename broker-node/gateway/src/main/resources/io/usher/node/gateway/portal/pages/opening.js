@@ -4,6 +4,7 @@ import { setTitle, showMessage } from "./branding.js";
 import { CRASHED, restartClient } from "./crash.js";
 import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
+import { IDLE } from "./idle.js";
 import { KEPT } from "./logon.js";
 import { LAUNCH_FAILED } from "./logon-watch.js";
 import { problem, text } from "./texts.js";
@@ -24,7 +25,7 @@ const MAX_LATE_REPORTS = 60;
 
 // Reasons for which a connection ends: the session is gone, or it runs without this page.
 const GONE = ["ended", "ending", "not_started"];
-const DETACHED = ["taken_over", "disconnected"];
+const DETACHED = ["taken_over", "disconnected", IDLE];
 // Reasons for which the brokers refuse the return to a session.
 const NO_RETURN = ["session_not_found", "host_is_lost"];
 

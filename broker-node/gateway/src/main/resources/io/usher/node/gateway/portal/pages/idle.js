@@ -1,0 +1,77 @@
+// The pool's idle timeout: warns a user who gives no input, and then ends the connection.
+import { makeOpaque } from "./curtain.js";
+import { dismiss, notify } from "./notice.js";
+import { text } from "./texts.js";
+
+/** The reason for a connection that has timed out. */
+export const IDLE = "idle";
+
+const MAX_WARNING = 60_000;
+const CHECK_INTERVAL = 1_000;
+
+/** @type {IdleTimer | undefined} */
+let running;
+
+// Before the RDP client loads, which keeps some events to itself.
+for (const type of ["keydown", "input", "pointerdown", "pointermove", "wheel"]) {
+  addEventListener(type, () => running?.noteInput(), { capture: true, passive: true });
+}
+
+/** Runs across automatic reconnects, and on the wall clock, so that a device that wakes up does not show the desktop. */
+export class IdleTimer {
+  #timeout = 0;
+  #lastInput = 0;
+  #isWarning = false;
+  #interval = setInterval(() => this.#check(), CHECK_INTERVAL);
+  #expire = () => {};
+  /** @type {Promise<string>} */
+  expiry = new Promise((resolve) => {
+    this.#expire = () => resolve(IDLE);
+  });
+
+  /**
+   * Takes the timeout of a new connection. The time before the first one, as in a queue, does not count.
+   * @param {number} [timeout] in milliseconds; none or 0 for no limit
+   */
+  connected(timeout = 0) {
+    if (this.#timeout !== timeout) {
+      this.#lastInput = Date.now();
+    }
+    this.#timeout = timeout;
+    running = this;
+  }
+
+  get hasExpired() {
+    return this.#remaining() <= 0;
+  }
+
+  noteInput() {
+    if (!this.hasExpired) {
+      this.#lastInput = Date.now();
+    }
+    this.#check();
+  }
+
+  stop() {
+    running = undefined;
+    clearInterval(this.#interval);
+    dismiss(IDLE);
+  }
+
+  #remaining() {
+    return this.#timeout ? this.#lastInput + this.#timeout - Date.now() : Infinity;
+  }
+
+  #check() {
+    const wasWarning = this.#isWarning;
+    this.#isWarning = this.#remaining() <= Math.min(MAX_WARNING, this.#timeout / 2);
+    if (this.hasExpired) {
+      makeOpaque();
+      this.#expire();
+    } else if (!this.#isWarning) {
+      dismiss(IDLE);
+    } else if (!wasWarning) {
+      notify(IDLE, text("idleWarning"), { isError: true });
+    }
+  }
+}
