@@ -58,7 +58,7 @@ final class EarlyDisconnects {
             }
             boolean isOver = now.compareTo(departed.getValue().until()) >= 0;
             if (isOver && presence.isWithoutDesktop(session)) {
-                if (presence.isUnserved(session, unserved)) {
+                if (presence.isLoggedSinceArrival(session, unserved)) {
                     failed.put(departed.getValue().ticket(), session);
                 } else if (presence.isExpectedBack(session)) {
                     return false;

@@ -39,6 +39,9 @@ final class LogonWatch {
     /** A desktop that cannot start mostly exits within this time. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
+    /** For xrdp to accept a logon, and so disprove a failure in its log. PAM delays a real refusal about as long. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
     private final Optional<HealthMonitor> monitor;
     private final Presence presence;
     private final Supplier<List<InventoryEntry>> entries;
@@ -46,6 +49,9 @@ final class LogonWatch {
     private final List<HealthReport.Logon> outcomes = new ArrayList<>();
     /** Sessions whose clients are closed once the brokers know why, since a portal asks them at once. */
     private final Set<SessionId> closing = new TreeSet<>();
+
+    /** The logons whose password xrdp has accepted. */
+    private final Set<SessionId> authenticated = new TreeSet<>();
 
     private Set<Long> daemons = Set.of();
     private List<HealthProblem> problems = List.of();
@@ -71,6 +77,7 @@ final class LogonWatch {
         if (monitor.isPresent()) {
             String name = AgentResourceNames.session(ticket.session());
             closing.remove(ticket.session());
+            authenticated.remove(ticket.session());
             logons.put(
                     ticket.session(),
                     new Logon(
@@ -104,6 +111,7 @@ final class LogonWatch {
             monitor.ifPresent(HealthMonitor::suspect);
         }
         poll();
+        authenticated.retainAll(logons.keySet());
         if (logons.isEmpty()) {
             return;
         }
@@ -114,7 +122,7 @@ final class LogonWatch {
             if (entry == null) {
                 logons.remove(session);
             } else if (presence.isArriving(session)) {
-                failure(session, xrdp)
+                failure(session, xrdp, now)
                         .filter(outcome -> logon.isOfPortal())
                         .ifPresent(outcome -> abort(session, outcome));
             } else {
@@ -124,11 +132,17 @@ final class LogonWatch {
     }
 
     /** The user of an RDP client can read xrdp's message and try again, so this applies to portals only. */
-    private Optional<LogonOutcome> failure(SessionId session, XrdpStatus xrdp) {
-        if (presence.isUnserved(session, xrdp.denied())) {
+    private Optional<LogonOutcome> failure(SessionId session, XrdpStatus xrdp, Duration now) {
+        if (presence.isLoggedSinceArrival(session, xrdp.accepted())) {
+            authenticated.add(session);
+        }
+        boolean isLate = presence.hasArrivedBy(session, now.minus(GRACE));
+        if (isLate && !authenticated.contains(session) && presence.isLoggedSinceArrival(session, xrdp.denied())) {
             return Optional.of(LogonOutcome.LOGON_OUTCOME_DENIED);
         }
-        boolean isHopeless = presence.isUnserved(session, xrdp.failed())
+        boolean hasDesktop =
+                presence.desktop(AgentResourceNames.session(session)).isPresent();
+        boolean isHopeless = (isLate && !hasDesktop && presence.isLoggedSinceArrival(session, xrdp.failed()))
                 || (!xrdp.hasSessionManager()
                         && problems.stream()
                                 .anyMatch(problem -> problem.getCause() == Cause.CAUSE_SESSION_MANAGER_DOWN));

@@ -30,6 +30,9 @@ final class OwnerCheck {
     /** For xrdp to connect a client to its new desktop. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    /** One failure may only mean that the desktop or the connection was too new to be listed. */
+    private static final int MAX_FAILED_TRACES = 3;
+
     private final Host host;
     private final Map<Fence, Visit> visits = new HashMap<>();
     /** When each desktop that has to be ended was first seen, by its key. */
@@ -46,7 +49,7 @@ final class OwnerCheck {
         /** Ends a session by force. */
         void reset(String key);
 
-        /** The client of a ticket has logged on as the ticket's user, or that cannot be checked. */
+        /** The client of a ticket has logged on as the ticket's user. */
         void confirmed(Ticket ticket);
 
         /** The client of a ticket has left without that. */
@@ -62,6 +65,7 @@ final class OwnerCheck {
         private Optional<Client> client = Optional.empty();
         private boolean isConfirmed;
         private boolean hasHadDesktop;
+        private int failedTraces;
 
         Visit(Ticket ticket, Duration now) {
             this.ticket = ticket;
@@ -83,6 +87,7 @@ final class OwnerCheck {
         if (visit.answer.isPresent()) {
             // The client of an .rdp file is back, and may log on as anybody again.
             visit.isConfirmed = false;
+            visit.failedTraces = 0;
             visit.lastSeen = now;
         }
         visit.answer = Optional.of(result);
@@ -169,39 +174,44 @@ final class OwnerCheck {
                 .collect(Collectors.toSet());
     }
 
-    /** Takes the displays that those connections have reached. */
-    void traced(Map<HostConnection, Integer> displays) {
+    /** Takes the keys of the desktops that those connections have reached. */
+    void traced(Map<HostConnection, Set<String>> reached) {
         for (Visit visit : waiting()) {
-            Optional.ofNullable(displays.get(visit.client.orElseThrow().connection()))
-                    .flatMap(this::desktopAt)
-                    .ifPresent(desktop -> judge(visit, desktop));
+            Optional.ofNullable(reached.get(visit.client.orElseThrow().connection()))
+                    .ifPresentOrElse(keys -> judge(visit, keys), () -> visit.failedTraces = 0);
         }
     }
 
-    /** The host cannot tell which desktops the connections have reached. That must not stop their applications. */
+    /** The host cannot tell which desktops the connections have reached. A user may have caused that. */
     void notTraced() {
-        waiting().forEach(visit -> host.confirmed(visit.ticket));
+        waiting().forEach(OwnerCheck::traceFailed);
     }
 
-    private void judge(Visit visit, ObservedSession desktop) {
-        if (isFor(visit, desktop)) {
+    private void judge(Visit visit, Set<String> keys) {
+        List<ObservedSession> reached = desktops.stream()
+                .filter(desktop -> keys.contains(desktop.key()))
+                .toList();
+        Optional<ObservedSession> foreign =
+                reached.stream().filter(desktop -> !isFor(visit, desktop)).findFirst();
+        if (foreign.isPresent()) {
+            disconnect(visit, "it logged on as user=" + foreign.get().user() + ", whose ticket it is not");
+        } else if (reached.isEmpty() || reached.size() < keys.size()) {
+            traceFailed(visit);
+        } else {
             visit.isConfirmed = true;
             host.confirmed(visit.ticket);
-        } else {
-            LOG.warn(
-                    "disconnecting the client of session={}: it logged on as user={}, whose ticket it is not",
-                    visit.ticket.session(),
-                    desktop.user());
-            visit.client.orElseThrow().close().run();
         }
     }
 
-    private Optional<ObservedSession> desktopAt(int number) {
-        return desktops.stream()
-                .filter(desktop -> desktop.display()
-                        .filter(display -> display.number() == number)
-                        .isPresent())
-                .findFirst();
+    private static void traceFailed(Visit visit) {
+        if (++visit.failedTraces >= MAX_FAILED_TRACES) {
+            disconnect(visit, "the owner of its desktop cannot be checked");
+        }
+    }
+
+    private static void disconnect(Visit visit, String why) {
+        LOG.warn("disconnecting the client of session={}: {}", visit.ticket.session(), why);
+        visit.client.orElseThrow().close().run();
     }
 
     private List<Visit> waiting() {

@@ -238,11 +238,16 @@ final class Presence {
                 && unknownSessions.values().stream().noneMatch(seen -> seen.compareTo(arrival.at()) >= 0);
     }
 
-    /** Whether the session host has reported that it gave an admitted user no desktop. */
-    boolean isUnserved(SessionId session, Map<String, Duration> unserved) {
+    boolean hasArrivedBy(SessionId session, Duration time) {
+        Arrival arrival = arrivals.get(session);
+        return arrival != null && arrival.at().compareTo(time) <= 0;
+    }
+
+    /** Whether the session host has logged an event for an admitted user since the admission. */
+    boolean isLoggedSinceArrival(SessionId session, Map<String, Duration> events) {
         Arrival arrival = arrivals.get(session);
         return arrival != null
-                && unserved.entrySet().stream()
+                && events.entrySet().stream()
                         .filter(user -> user.getValue().compareTo(arrival.at()) >= 0)
                         .anyMatch(user ->
                                 names.user(NameForm.lowerCase(user.getKey())).equals(names.user(arrival.user())));

@@ -183,10 +183,10 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     /** Runs off the loop. */
     private void trace(Set<HostConnection> connections) {
         try {
-            Map<HostConnection, Integer> displays = source.displaysOf(connections);
+            Map<HostConnection, Set<String>> desktops = source.desktopsOf(connections);
             loop.execute(() -> {
                 isTracingBroken = false;
-                owners.traced(displays);
+                owners.traced(desktops);
             });
         } catch (SessionSourceException e) {
             loop.execute(() -> notTraced(e));
@@ -198,7 +198,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private void notTraced(SessionSourceException cause) {
         if (!isTracingBroken) {
             isTracingBroken = true;
-            LOG.warn("cannot check whose existing desktops clients reach: {}", cause.getMessage());
+            LOG.warn("cannot check whose desktops clients reach, and so disconnects them: {}", cause.getMessage());
         }
         owners.notTraced();
     }

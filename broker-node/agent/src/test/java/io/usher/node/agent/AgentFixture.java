@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,7 +60,7 @@ final class AgentFixture implements AutoCloseable {
     /** Keys of the sessions with an X server that were to end by force. */
     final List<String> resets = new CopyOnWriteArrayList<>();
     /** The display that each connection has reached. */
-    final Map<HostConnection, Integer> reachedDisplays = new ConcurrentHashMap<>();
+    final Map<HostConnection, Set<String>> reachedDesktops = new ConcurrentHashMap<>();
     /** Whether the session source fails to show sessions. */
     final AtomicBoolean looksFail = new AtomicBoolean();
     /** How many sessions the session host takes. */

@@ -49,7 +49,7 @@ class AgentHealthTest {
     void checksAgainWhenADaemonChangesAndClosesThePortalThatWaitsInVain() {
         CompletableFuture<Void> closed = logOnFromPortal();
         result = DOWN;
-        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), false, Map.of(), Map.of(), Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), false, Map.of(), Map.of(), Map.of(), Map.of());
 
         await().until(closed::isDone);
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_DESKTOP);
@@ -60,8 +60,12 @@ class AgentHealthTest {
 
     @Test
     void closesAPortalWhosePasswordIsRefused() {
+        fixture.stopClock();
         CompletableFuture<Void> closed = logOnFromPortal();
-        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), ALICE_FROM_NOW_ON, Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), Map.of(), ALICE_FROM_NOW_ON, Map.of());
+        awaitObservations();
+        assertThat(closed).as("the refusal may be that of somebody else").isNotDone();
+        fixture.passTo(Duration.ofSeconds(3));
 
         await().until(closed::isDone);
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED);
@@ -69,7 +73,7 @@ class AgentHealthTest {
 
     @Test
     void letsTheUserOfAnRdpClientTypeAgainAndReportsTheDesktopThatLasts() {
-        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), ALICE_FROM_NOW_ON, Map.of());
+        fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), Map.of(), ALICE_FROM_NOW_ON, Map.of());
         CompletableFuture<Void> closed = logOn();
         awaitObservations();
         fixture.sessions.arrive(new UserName("alice"));
@@ -91,11 +95,24 @@ class AgentHealthTest {
     void admitsNoSecondClientToADesktopThatOutlivedItsSessionManager() throws SessionSourceException {
         var unused = logOn();
         fixture.sessions.arrive(new UserName("alice"));
-        fixture.xrdpStatus =
-                new XrdpStatus(Set.of(), true, Map.of(fixture.sessions.keys().get(0), 10), Map.of(), Map.of());
+        fixture.xrdpStatus = new XrdpStatus(
+                Set.of(), true, Map.of(fixture.sessions.keys().get(0), 10), Map.of(), Map.of(), Map.of());
         awaitObservations();
 
         assertThat(fixture.admit(AgentFixture.ticket(101))).isEqualTo(new Entry.Denied("desktop_orphaned"));
+    }
+
+    @Test
+    void keepsAPortalWhoseUserOthersHaveNamedInTheLog() {
+        fixture.stopClock();
+        fixture.sessions.disconnect(fixture.sessions.arrive(new UserName("alice")));
+        awaitObservations();
+        CompletableFuture<Void> closed = logOnFromPortal();
+        fixture.xrdpStatus =
+                new XrdpStatus(Set.of(), true, Map.of(), ALICE_FROM_NOW_ON, ALICE_FROM_NOW_ON, ALICE_FROM_NOW_ON);
+        fixture.passTo(Duration.ofSeconds(3));
+        awaitObservations();
+        assertThat(closed).isNotDone();
     }
 
     private CompletableFuture<Void> logOnFromPortal() {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -305,7 +306,7 @@ class AgentLaunchTest {
         admit(102, application("ledger").toBuilder().setCheckOwner(true).build());
         HostConnection connection = new HostConnection(new InetSocketAddress(40_000), new InetSocketAddress(3390));
         fixture.relay(102, connection, () -> {});
-        fixture.reachedDisplays.put(connection, 10);
+        fixture.reachedDesktops.put(connection, Set.copyOf(fixture.displays.keySet()));
 
         assertThat(helper.next().orElseThrow()).contains("'resource':'ledger'");
     }
@@ -327,7 +328,7 @@ class AgentLaunchTest {
                         .build());
         HostConnection connection = new HostConnection(new InetSocketAddress(40_000), new InetSocketAddress(3390));
         fixture.relay(102, connection, () -> {});
-        fixture.reachedDisplays.put(connection, 10);
+        fixture.reachedDesktops.put(connection, Set.copyOf(fixture.displays.keySet()));
 
         assertThat(helper.next().orElseThrow()).contains("'type':'application'", "'resource':'ledger'");
     }

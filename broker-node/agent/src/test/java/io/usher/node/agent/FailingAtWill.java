@@ -33,8 +33,8 @@ record FailingAtWill(AgentFixture fixture) implements SessionSource {
     }
 
     @Override
-    public Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections) {
-        return Map.copyOf(fixture.reachedDisplays);
+    public Map<HostConnection, Set<String>> desktopsOf(Set<HostConnection> connections) {
+        return Map.copyOf(fixture.reachedDesktops);
     }
 
     @Override

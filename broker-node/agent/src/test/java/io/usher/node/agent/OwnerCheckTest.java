@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +52,7 @@ class OwnerCheckTest {
         arrive(1, strict(user).setOwnerPrefix(prefix));
 
         observe(desktop(owner));
-        check.traced(Map.of(connection(1), DISPLAY));
+        check.traced(Map.of(connection(1), Set.of(owner)));
 
         assertThat(String.join(";", done)).isEqualTo(expected);
     }
@@ -96,7 +97,7 @@ class OwnerCheckTest {
         arrive(2, strict("alice"));
 
         observe(existing);
-        check.traced(Map.of(connection(1), DISPLAY, connection(2), DISPLAY));
+        check.traced(Map.of(connection(1), Set.of("alice"), connection(2), Set.of("alice")));
 
         assertThat(done).containsExactlyInAnyOrder("closed 1", "confirmed 2");
     }
@@ -133,7 +134,7 @@ class OwnerCheckTest {
         arrive(2, strict("alice"));
         ObservedSession own = desktop("alice");
         observe(own);
-        check.traced(Map.of(connection(2), DISPLAY));
+        check.traced(Map.of(connection(2), Set.of("alice")));
         check.left(ticket(2, "alice").fence(), now);
 
         now = now.plusHours(1);
@@ -151,7 +152,7 @@ class OwnerCheckTest {
         check.reached(ticket(3, "alice"), connection(3), () -> done.add("closed 3"), now);
 
         observe(desktop("alice"));
-        check.traced(Map.of(connection(2), DISPLAY, connection(3), DISPLAY));
+        check.traced(Map.of(connection(2), Set.of("alice"), connection(3), Set.of("alice")));
 
         assertThat(done).containsExactlyInAnyOrder("closed 2", "confirmed 3");
     }
@@ -160,7 +161,7 @@ class OwnerCheckTest {
     void eachConnectionOfAFileIsChecked() {
         arrive(1, strict("guest"));
         observe(desktop("guest"));
-        check.traced(Map.of(connection(1), DISPLAY));
+        check.traced(Map.of(connection(1), Set.of("guest")));
         check.left(ticket(1, "guest").fence(), now);
 
         arrive(1, strict("guest"));
@@ -176,6 +177,25 @@ class OwnerCheckTest {
 
         assertThat(check.unconfirmed()).isEmpty();
         assertThat(done).isEmpty();
+    }
+
+    @Test
+    void claimingTheDisplayOfAColleagueProvesNothing() {
+        check.observed(List.of(desktop("guest"), desktop("alice")), now);
+        arrive(1, strict("guest"));
+        arrive(2, strict("guest"));
+        check.traced(Map.of(connection(1), Set.of("alice"), connection(2), Set.of("guest", "alice")));
+        assertThat(done).containsExactlyInAnyOrder("closed 1", "closed 2");
+    }
+
+    @Test
+    void aClientThatCannotBeTracedIsDisconnected() {
+        arrive(1, strict("guest"));
+        check.notTraced();
+        check.traced(Map.of(connection(1), Set.of()));
+        assertThat(done).isEmpty();
+        check.traced(Map.of(connection(1), Set.of("unlisted")));
+        assertThat(done).containsExactly("closed 1");
     }
 
     private static RedeemResult.Builder strict(String user) {

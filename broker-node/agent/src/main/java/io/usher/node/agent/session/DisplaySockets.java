@@ -1,98 +1,171 @@
 package io.usher.node.agent.session;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The sockets between xrdp and its X servers. Each X server listens on one, Xorg in the file system and Xvnc at the TCP
- * port of its display; a connected one exists exactly while a client is attached.
+ * The connections between xrdp and its X servers. Xorg listens in the file system, and Xvnc at the TCP port of its
+ * display. Any user can open a socket with such a name or port, so it counts only if the X server has it. Thread-safe.
  */
 final class DisplaySockets {
+    private static final Logger LOG = LoggerFactory.getLogger(DisplaySockets.class);
+
     // Columns of /proc/net/unix: address, references, protocol, flags, type, state, inode, path. State 03 is connected.
     private static final Pattern CONNECTED =
-            Pattern.compile("^\\S+ \\S+ \\S+ \\S+ \\S+ 03 +\\d+ \\S*/xrdp_display_(\\d{1,9})$", Pattern.MULTILINE);
-    private static final Pattern ANY = Pattern.compile("/xrdp_display_(\\d{1,9})$", Pattern.MULTILINE);
+            Pattern.compile("\\S+ \\S+ \\S+ \\S+ \\S+ 03 +(\\d{1,18}) \\S*/xrdp_display_(\\d{1,9})");
+
     // Columns of ss -x: type, state, two queues, path, inode, '*', inode of the peer.
     private static final Pattern PEER = Pattern.compile(
-            "^\\S+\\s+ESTAB\\s+\\d+\\s+\\d+\\s+\\S*/xrdp_display_(\\d{1,9})\\s+\\d+\\s+\\S+\\s+(\\d+)",
-            Pattern.MULTILINE);
+            "^\\S+ +ESTAB +\\d+ +\\d+ +\\S*/xrdp_display_(\\d{1,9}) +([1-9]\\d*) +\\S+ +(\\d+)", Pattern.MULTILINE);
 
-    // Columns of /proc/net/tcp: number, local and remote address, state, queues, timer, retransmits, user, timeout,
-    // inode.
-    private static final Pattern TCP = Pattern.compile(
-            "^ *\\d+: [0-9A-F]+:([0-9A-F]{4}) [0-9A-F]+:([0-9A-F]{4}) 01 \\S+ \\S+ \\S+ +\\d+ +\\d+ +(\\d+)",
-            Pattern.MULTILINE);
+    /** Omits names with blanks or line ends, with which a user could forge columns and lines. */
+    private static final List<String> COMMAND =
+            List.of("ss", "--unix", "--no-header", "src", "*/xrdp_display_*", "and", "not", "src", "*[^!-~]*");
+
+    private static final BoundedCommand RUNNER = new BoundedCommand(Duration.ofSeconds(5), 16 << 20);
     private static final int FIRST_VNC_PORT = 5900;
-    private static final int HEXADECIMAL = 16;
 
-    private DisplaySockets() {}
+    private final Path proc;
+    private final ProcessTable processes;
+    private final SystemAccounts accounts;
+    private final Listing listing;
 
-    /** Returns the displays of VNC that have a client, from the text of {@code /proc/net/tcp}. */
-    static Set<Integer> attachedByVnc(String table) {
-        Set<Integer> displays = new TreeSet<>();
-        Matcher matcher = TCP.matcher(table);
-        while (matcher.find()) {
-            displays.add(display(matcher.group(1)));
-        }
-        return displays;
+    /** The sockets that claimed the display of each attached desktop when that was last verified. */
+    private final Map<Desktop, List<Long>> verified = new HashMap<>();
+
+    /** Returns the output of ss. */
+    interface Listing {
+        String read() throws SessionSourceException;
     }
 
-    /** Returns the inodes of the sockets that clients of a display of VNC have, from the same text. */
-    static Set<Long> vncClients(String table, int display) {
-        Set<Long> inodes = new TreeSet<>();
-        Matcher matcher = TCP.matcher(table);
-        while (matcher.find()) {
-            if (display(matcher.group(2)) == display) {
-                inodes.add(Long.parseLong(matcher.group(3)));
+    /** A connection to what seems to be a display, with the inodes of its two sockets. */
+    record Link(int display, long server, long client) {}
+
+    DisplaySockets(Path proc, SystemAccounts accounts, Listing listing) {
+        this.proc = proc;
+        this.processes = new ProcessTable(proc);
+        this.accounts = accounts;
+        this.listing = listing;
+    }
+
+    static String runSs() throws SessionSourceException {
+        return RUNNER.run(COMMAND);
+    }
+
+    /** Returns the desktops that have a client. The costly checks run only when the sockets of a display change. */
+    synchronized Set<Desktop> attached(List<Desktop> desktops) throws IOException {
+        ListMultimap<Integer, Long> claims = unixClaims();
+        vncLinks(desktops).forEach(link -> claims.put(link.display(), link.server()));
+        verified.keySet().retainAll(Set.copyOf(desktops));
+        verified.entrySet()
+                .removeIf(known ->
+                        !known.getValue().equals(claims.get(known.getKey().display())));
+        Supplier<Predicate<Long>> isConnected = Suppliers.memoize(this::connectedSockets);
+        for (Desktop desktop : desktops) {
+            List<Long> claimed = claims.get(desktop.display());
+            if (!claimed.isEmpty()
+                    && !verified.containsKey(desktop)
+                    && claimed.stream()
+                            .filter(heldBy(desktop))
+                            .anyMatch(inode ->
+                                    desktop.isOfVnc() || isConnected.get().test(inode))) {
+                verified.put(desktop, List.copyOf(claimed));
             }
         }
-        return inodes;
+        return Set.copyOf(verified.keySet());
     }
 
-    private static int display(String port) {
-        return Integer.parseInt(port, HEXADECIMAL) - FIRST_VNC_PORT;
-    }
-
-    /** Returns the displays that have a client, from the text of {@code /proc/net/unix}. */
-    static Set<Integer> attached(String table) {
-        return displays(CONNECTED.matcher(table));
-    }
-
-    /** Returns the displays of xrdp's Xorg that have no client, from the same text. */
-    static Set<Integer> detached(String table) {
-        Set<Integer> displays = displays(ANY.matcher(table));
-        displays.removeAll(attached(table));
-        return displays;
-    }
-
-    private static Set<Integer> displays(Matcher matcher) {
-        Set<Integer> displays = new TreeSet<>();
-        while (matcher.find()) {
-            displays.add(Integer.parseInt(matcher.group(1)));
+    /** The kernel prints names as they are, so a name with a line feed adds a line of its user's choice. */
+    private ListMultimap<Integer, Long> unixClaims() throws IOException {
+        ListMultimap<Integer, Long> claims = ArrayListMultimap.create();
+        try (BufferedReader table = Files.newBufferedReader(proc.resolve("net/unix"), StandardCharsets.ISO_8859_1)) {
+            for (String text = table.readLine(); text != null; text = table.readLine()) {
+                Matcher line = CONNECTED.matcher(text);
+                if (line.matches()) {
+                    claims.put(Integer.valueOf(line.group(2)), Long.valueOf(line.group(1)));
+                }
+            }
         }
-        return displays;
+        return claims;
     }
 
-    /**
-     * Returns the inodes of the sockets at the other end of a display's connections, from the text of {@code ss -xH}.
-     */
-    static Set<Long> peers(String sockets, int display) {
-        Map<Long, Integer> displays = displaysOfPeers(sockets);
-        displays.values().removeIf(other -> other != display);
-        return displays.keySet();
-    }
-
-    /** Returns the display of each of those sockets, by its inode, from the same text. */
-    static Map<Long, Integer> displaysOfPeers(String sockets) {
-        Map<Long, Integer> displays = new TreeMap<>();
-        Matcher matcher = PEER.matcher(sockets);
-        while (matcher.find()) {
-            displays.put(Long.parseLong(matcher.group(2)), Integer.parseInt(matcher.group(1)));
+    private Predicate<Long> connectedSockets() {
+        try {
+            return unixLinks().stream().map(Link::server).collect(Collectors.toSet())::contains;
+        } catch (SessionSourceException e) {
+            LOG.debug("without ss, /proc/net/unix alone tells which desktops have a client", e);
+            return inode -> true;
         }
-        return displays;
+    }
+
+    /** Returns the connections to all displays of Xorg, and to those of Xvnc among these desktops. */
+    List<Link> links(List<Desktop> desktops) throws IOException, SessionSourceException {
+        return Stream.concat(unixLinks().stream(), vncLinks(desktops).stream()).toList();
+    }
+
+    boolean leadsTo(Link link, Desktop desktop) throws IOException {
+        return link.display() == desktop.display() && heldBy(desktop).test(link.server());
+    }
+
+    private Predicate<Long> heldBy(Desktop desktop) throws IOException {
+        try {
+            return processes.sockets(desktop.server().pid())::contains;
+        } catch (AccessDeniedException e) {
+            return inode -> true; // An agent without CAP_SYS_PTRACE has only the display number to go by.
+        }
+    }
+
+    private List<Link> unixLinks() throws SessionSourceException {
+        return PEER.matcher(listing.read())
+                .results()
+                .map(line -> new Link(
+                        Integer.parseInt(line.group(1)), Long.parseLong(line.group(2)), Long.parseLong(line.group(3))))
+                .toList();
+    }
+
+    /** Any user can connect to the port of Xvnc, so only the connections of system accounts count. */
+    private List<Link> vncLinks(List<Desktop> desktops) throws IOException {
+        Set<Integer> ports = desktops.stream()
+                .filter(Desktop::isOfVnc)
+                .map(desktop -> FIRST_VNC_PORT + desktop.display())
+                .collect(Collectors.toSet());
+        if (ports.isEmpty()) {
+            return List.of(); // On a busy host the table is long.
+        }
+        List<TcpSocket> ends = TcpSocket.read(
+                proc,
+                socket -> socket.isEstablished()
+                        && socket.inode() != 0
+                        && (ports.contains(socket.local().getPort())
+                                || ports.contains(socket.remote().getPort())));
+        Set<Long> system = accounts.uids();
+        return ends.stream()
+                .filter(client -> ports.contains(client.remote().getPort()) && system.contains(client.uid()))
+                .flatMap(client -> ends.stream()
+                        .filter(server ->
+                                server.connection().equals(new HostConnection(client.local(), client.remote())))
+                        .map(server ->
+                                new Link(server.local().getPort() - FIRST_VNC_PORT, server.inode(), client.inode())))
+                .toList();
     }
 }

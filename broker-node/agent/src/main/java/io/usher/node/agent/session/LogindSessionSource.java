@@ -1,11 +1,10 @@
 package io.usher.node.agent.session;
 
+import com.google.common.collect.ImmutableMultimap;
+import com.google.common.collect.Multimap;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.UserName;
 import io.usher.node.process.BootClock;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +22,9 @@ import java.util.regex.Pattern;
  * The sessions of users that systemd-logind knows, of every kind: remote desktops, display managers, SSH, consoles.
  * Reads them from {@code loginctl}, whose properties are the documented interface. Safe for use by several threads.
  *
- * <p>A session is idle when logind says so, and disconnected when another session has its seat, or when it is an Xorg
- * session of xrdp without a client. A session that logind calls closing has ended, though some of its processes still
- * run. Logind does not track clients, so this source cannot disconnect them.
+ * <p>A session is idle when logind says so, and disconnected when another session has its seat, or when it is a session
+ * of xrdp without a client. A session that logind calls closing has ended, though some of its processes still run.
+ * Logind does not track clients, so this source cannot disconnect them.
  */
 public final class LogindSessionSource implements SessionSource {
     private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
@@ -37,20 +36,20 @@ public final class LogindSessionSource implements SessionSource {
     private final String loginctl;
     private final BootClock clock;
     private final TerminalMessages terminals;
-    private final Path unixSockets;
+    private final DetachedDisplays xrdp;
     private final BoundedCommand runner = new BoundedCommand(TIME_LIMIT, MAXIMUM_OUTPUT_BYTES);
     private final DesktopMessages desktops = new DesktopMessages();
 
     /** Creates a source for the machine that this process runs on. */
     public LogindSessionSource(BootClock clock) {
-        this("loginctl", clock, new TerminalMessages(Path.of("/dev")), Path.of("/proc/net/unix"));
+        this("loginctl", clock, new TerminalMessages(Path.of("/dev")), new XrdpSessionSource(clock)::detachedDisplays);
     }
 
-    LogindSessionSource(String loginctl, BootClock clock, TerminalMessages terminals, Path unixSockets) {
+    LogindSessionSource(String loginctl, BootClock clock, TerminalMessages terminals, DetachedDisplays xrdp) {
         this.loginctl = loginctl;
         this.clock = clock;
         this.terminals = terminals;
-        this.unixSockets = unixSockets;
+        this.xrdp = xrdp;
     }
 
     /**
@@ -61,10 +60,14 @@ public final class LogindSessionSource implements SessionSource {
     @Override
     public List<ObservedSession> observe() throws SessionSourceException {
         List<ObservedSession> sessions = new ArrayList<>();
-        Set<Integer> detached = detachedDisplays();
-        for (Logon logon : logons()) {
+        List<Logon> logons = logons();
+        Multimap<String, Integer> detached =
+                logons.stream().anyMatch(logon -> logon.display().isPresent())
+                        ? xrdp.byOwner()
+                        : ImmutableMultimap.of();
+        for (Logon logon : logons) {
             if (!logon.value("State").equals("closing")) {
-                sessions.add(observed(logon, detached));
+                sessions.add(observed(logon, Set.copyOf(detached.get(logon.value("Name")))));
             }
         }
         sessions.sort(Comparator.comparing(ObservedSession::key));
@@ -72,13 +75,8 @@ public final class LogindSessionSource implements SessionSource {
     }
 
     /** xrdp does not tell logind when a client leaves. */
-    private Set<Integer> detachedDisplays() throws SessionSourceException {
-        try {
-            return DisplaySockets.detached(Files.readString(unixSockets, StandardCharsets.ISO_8859_1));
-        } catch (IOException e) {
-            throw new SessionSourceException(
-                    SessionSourceException.Kind.UNAVAILABLE, "could not read " + unixSockets, e);
-        }
+    interface DetachedDisplays {
+        Multimap<String, Integer> byOwner() throws SessionSourceException;
     }
 
     /** Makes logind end everything in the session; logind itself uses force if needed. */

@@ -2,6 +2,7 @@ package io.usher.node.agent.session;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,13 +21,14 @@ import java.util.regex.Pattern;
 /** Reads the processes of a host from {@code /proc}. Immutable; every call reads the current ones. */
 final class ProcessTable {
     private static final int MAXIMUM_STAT_FIELDS = 22;
+    private static final Pattern REAL_UID = Pattern.compile("\nUid:\t(\\d+)");
     private static final Pattern SOCKET = Pattern.compile("socket:\\[(\\d{1,18})]");
 
     private final Path proc;
     private final OwnerNames owners;
 
-    private interface Reading {
-        HostProcess read() throws IOException;
+    private interface Reading<T> {
+        T read() throws IOException;
     }
 
     ProcessTable(Path proc) {
@@ -83,6 +85,35 @@ final class ProcessTable {
         });
     }
 
+    /** Returns the owner's name, which may come from a directory server; empty if the process has ended. */
+    Optional<String> owner(HostProcess process) throws IOException {
+        Path directory = proc.resolve(Long.toString(process.pid()));
+        return ifThere(directory, () -> owners.of(directory));
+    }
+
+    /** Returns the real user id; empty if the process has ended, even if its parent has not noticed. */
+    Optional<Long> realUid(HostProcess process) throws IOException {
+        Path directory = proc.resolve(Long.toString(process.pid()));
+        // The kernel escapes a line feed in the name.
+        return ifThere(directory, () -> Files.readString(directory.resolve("status"), StandardCharsets.ISO_8859_1))
+                .filter(status -> !status.contains("\nState:\tZ"))
+                .flatMap(status -> REAL_UID.matcher(status).results().findFirst())
+                .map(uid -> Long.valueOf(uid.group(1)));
+    }
+
+    /** False for a setuid program that a user has started through a link with a name of their choice. */
+    boolean isNamedAfterExecutable(HostProcess process) throws IOException {
+        Path directory = proc.resolve(Long.toString(process.pid()));
+        try {
+            // After an upgrade, the name has a suffix such as " (deleted)".
+            return ifThere(directory, () -> Files.readSymbolicLink(directory.resolve("exe")))
+                    .filter(file -> String.valueOf(file.getFileName()).contains(process.name()))
+                    .isPresent();
+        } catch (AccessDeniedException e) {
+            return true; // An agent without CAP_SYS_PTRACE has only the owner to go by.
+        }
+    }
+
     /** Returns the inode numbers of the sockets that a process has open; none if it has ended. */
     Set<Long> sockets(long pid) throws IOException {
         Set<Long> inodes = new TreeSet<>();
@@ -120,7 +151,7 @@ final class ProcessTable {
                 () -> parse(Files.readString(directory.resolve("stat"), StandardCharsets.ISO_8859_1), "", List.of()));
     }
 
-    private static Optional<HostProcess> ifThere(Path directory, Reading reading) throws IOException {
+    private static <T> Optional<T> ifThere(Path directory, Reading<T> reading) throws IOException {
         try {
             return Optional.of(reading.read());
         } catch (NoSuchFileException e) {

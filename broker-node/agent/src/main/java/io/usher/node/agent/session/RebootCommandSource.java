@@ -45,8 +45,8 @@ public record RebootCommandSource(SessionSource source, List<String> rebootComma
     }
 
     @Override
-    public Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections) throws SessionSourceException {
-        return source.displaysOf(connections);
+    public Map<HostConnection, Set<String>> desktopsOf(Set<HostConnection> connections) throws SessionSourceException {
+        return source.desktopsOf(connections);
     }
 
     @Override

@@ -17,9 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SesmanLimits {
     private static final Logger LOG = LoggerFactory.getLogger(SesmanLimits.class);
-    private static final String SESSION_MANAGER = "xrdp-sesman";
-    /** Since xrdp 0.10 the session manager starts this process for each session, and has a last display number. */
-    private static final String SESSION_EXECUTIVE = "xrdp-sesexec";
 
     private static final Path LOGS = Path.of("/var/log");
     private static final int MAXIMUM_SESSIONS = 100_000;
@@ -45,11 +42,10 @@ final class SesmanLimits {
     }
 
     /** Reads the configuration that the running session manager was started with. */
-    synchronized void read(List<HostProcess> all, ProcessTable processes) throws IOException {
-        hasDisplayRange |= all.stream().anyMatch(process -> process.name().equals(SESSION_EXECUTIVE));
-        Optional<HostProcess> manager = all.stream()
-                .filter(process -> process.name().equals(SESSION_MANAGER))
-                .findFirst();
+    synchronized void read(XrdpProcesses xrdp, ProcessTable processes) throws IOException {
+        hasDisplayRange |= xrdp.hasSessionExecutive(); // Both came with xrdp 0.10.
+        Optional<HostProcess> manager =
+                xrdp.sessionManager().or(() -> xrdp.sesmanProcesses().stream().findFirst());
         Optional<HostProcess> inFull = manager.isPresent() ? processes.withArguments(manager.get()) : Optional.empty();
         Path file = inFull.flatMap(found -> configuration(found.arguments())).orElse(SesmanFile.DEFAULT);
         try {

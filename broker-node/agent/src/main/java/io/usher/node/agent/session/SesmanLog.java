@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * Finds users who got no desktop because of the session host, in the log of xrdp's session manager: it accepted the
  * user's password and started no desktop. A mistyped password and a closed logon window do not count. Also finds the
  * sessions in which it started a program that the client named.
+ *
+ * <p>All of this is only a hint. Anybody can fail to log on under a colleague's name, and a line feed in that name adds
+ * a line of their choice.
  */
 final class SesmanLog {
     private static final Logger LOG = LoggerFactory.getLogger(SesmanLog.class);
@@ -27,7 +30,7 @@ final class SesmanLog {
 
     private static final int MAXIMUM_USERS = 1_000;
     // Text that users have typed may appear anywhere after the beginning of a message.
-    private static final String BEGINNING = "(?:\\[[^\\]]*] ?)+";
+    private static final String BEGINNING = "(?:\\[[^\\]]*] ?)++";
     private static final Pattern TAKEN = Pattern.compile(
             BEGINNING + "(?:\\+\\+ created session \\(access granted\\): username|Access permitted for user:) "
                     + "(.+?)(?:, ip .*)?");
@@ -57,6 +60,9 @@ final class SesmanLog {
     private final Map<String, Duration> waiting = new TreeMap<>();
     /** When each user was last refused by a host that is full or starts no X server. */
     private final Map<String, Duration> sentAway = new TreeMap<>();
+
+    private final Map<String, Duration> accepted = new TreeMap<>();
+
     /** When the password or the account of each user was last refused. */
     private final Map<String, Duration> denied = new TreeMap<>();
 
@@ -71,6 +77,11 @@ final class SesmanLog {
     /** Returns the users who got no desktop, with the time, as last read. */
     Map<String, Duration> unserved() {
         return latest;
+    }
+
+    /** See {@link XrdpStatus#accepted}. */
+    synchronized Map<String, Duration> accepted() {
+        return Map.copyOf(accepted);
     }
 
     /** See {@link XrdpStatus#denied}. */
@@ -90,6 +101,9 @@ final class SesmanLog {
 
     /** Reads the lines added since the last call; the first call skips the existing ones, which are old. */
     synchronized void read(Path file, Duration now) {
+        if (accepted.size() > MAXIMUM_USERS) {
+            accepted.clear(); // Only now, so that no flood of lines removes an entry before it was seen.
+        }
         try (FileChannel log = FileChannel.open(file, StandardOpenOption.READ)) {
             long size = log.size();
             if (!read.equals(Optional.of(file))) {
@@ -126,6 +140,7 @@ final class SesmanLog {
     private void hear(String line, Duration now) {
         user(TAKEN, line).ifPresent(user -> {
             waiting.put(user, now);
+            accepted.put(user, now);
             denied.remove(user);
         });
         user(DENIED, line).ifPresent(user -> denied.put(user, now));
@@ -136,6 +151,7 @@ final class SesmanLog {
         user(FULL, line).ifPresent(user -> sentAway.put(user, now));
         user(BACK, line).ifPresent(user -> {
             waiting.remove(user);
+            accepted.put(user, now);
             denied.remove(user);
         });
         if (STARTED.matcher(line).matches()) {

@@ -50,11 +50,12 @@ public interface SessionSource {
     }
 
     /**
-     * Returns the number of the X display that each connection has reached; omits those that have reached none.
+     * Returns the key of the desktop that each connection has reached: several if they cannot be told apart, and none
+     * if the connection leads to something unknown. Omits those that have not logged on.
      *
      * @throws SessionSourceException if that cannot be found out, or this source does not support it
      */
-    default Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections) throws SessionSourceException {
+    default Map<HostConnection, Set<String>> desktopsOf(Set<HostConnection> connections) throws SessionSourceException {
         throw SessionSourceException.unsupported("find the desktop of a connection");
     }
 

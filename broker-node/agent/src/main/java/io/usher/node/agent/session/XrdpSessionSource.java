@@ -1,22 +1,22 @@
 package io.usher.node.agent.session;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimap;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.UserName;
 import io.usher.node.process.BootClock;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,16 +25,13 @@ import org.slf4j.LoggerFactory;
  * The sessions of an xrdp host, with Xorg or Xvnc, read from {@code /proc} alone: xrdp has no interface that lists
  * users and displays.
  *
- * <p>A session is an X server whose parent is a session process of xrdp's session manager. Its owner is the user. It is
- * active while xrdp is connected to it. It is ended through its window manager, since the session process ignores
- * SIGTERM; it is disconnected by ending xrdp's process for that one connection. Messages are windows on its display.
+ * <p>A session is an X server whose parent is a session process of xrdp's session manager, which runs as root. Its
+ * owner is the user. It is active while xrdp is connected to it. It is ended through its window manager, since the
+ * session process ignores SIGTERM; it is disconnected by ending xrdp's process for that one connection. Messages are
+ * windows on its display.
  */
 public final class XrdpSessionSource implements SessionSource {
     private static final Logger LOG = LoggerFactory.getLogger(XrdpSessionSource.class);
-    private static final Set<String> VNC_SERVERS = Set.of("Xvnc", "Xtigervnc", "Xtightvnc", "Xvnc4");
-    private static final Duration SOCKETS_TIME_LIMIT = Duration.ofSeconds(5);
-    private static final int MAXIMUM_SOCKETS_BYTES = 16 << 20;
-    private static final List<String> SOCKETS_COMMAND = List.of("ss", "--unix", "--no-header");
     /** A window manager that still exists this long after it was asked to end is killed at the next request. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /**
@@ -43,7 +40,10 @@ public final class XrdpSessionSource implements SessionSource {
      */
     private static final Duration RECENTLY = Duration.ofSeconds(2);
 
-    private final Path proc;
+    private final SystemAccounts accounts = SystemAccounts.ofThisMachine();
+    private final XrdpDesktops finder;
+    private final DisplaySockets sockets;
+    private final XrdpConnections connections;
     private final ProcessTable processes;
     private final ProcessSignals signals;
     private final BootClock clock;
@@ -52,7 +52,7 @@ public final class XrdpSessionSource implements SessionSource {
     private final SesmanLimits limits = new SesmanLimits();
     private final SesmanLog log = new SesmanLog();
     /** The owner of each desktop, by its key. */
-    private final Map<String, String> users = new HashMap<>();
+    private final Map<String, String> users = new ConcurrentHashMap<>();
 
     /** The processes as the latest operation on a desktop saw them. */
     private volatile Optional<Look> latest = Optional.empty();
@@ -61,16 +61,15 @@ public final class XrdpSessionSource implements SessionSource {
 
     /** Creates a source for the machine, or the namespaces, that this process runs in. */
     public XrdpSessionSource(BootClock clock) {
-        this(Path.of("/proc"), ProcessSignals.real(), clock);
+        this(Path.of("/proc"), OwnerNames.real(), DisplaySockets::runSs, ProcessSignals.real(), clock);
     }
 
-    XrdpSessionSource(Path proc, ProcessSignals signals, BootClock clock) {
-        this(proc, OwnerNames.real(), signals, clock);
-    }
-
-    XrdpSessionSource(Path proc, OwnerNames owners, ProcessSignals signals, BootClock clock) {
-        this.proc = proc;
+    XrdpSessionSource(
+            Path proc, OwnerNames owners, DisplaySockets.Listing ss, ProcessSignals signals, BootClock clock) {
         this.processes = new ProcessTable(proc, owners);
+        this.finder = new XrdpDesktops(processes);
+        this.sockets = new DisplaySockets(proc, accounts, ss);
+        this.connections = new XrdpConnections(proc, processes, sockets);
         this.signals = signals;
         this.clock = clock;
         this.ends = new OverdueRequests(clock);
@@ -79,25 +78,19 @@ public final class XrdpSessionSource implements SessionSource {
     @Override
     public List<ObservedSession> observe() throws SessionSourceException {
         try {
-            List<HostProcess> all = processes.read();
-            limits.read(all, processes);
+            XrdpProcesses roles = XrdpProcesses.read(processes, accounts);
+            limits.read(roles, processes);
             log.read(limits.log(), clock.sinceBoot());
-            Set<Integer> attached = DisplaySockets.attached(network("unix"));
-            XrdpProcesses roles = new XrdpProcesses(all);
-            List<Desktop> desktops = desktops(roles, processes::inFull);
+            List<Desktop> desktops = finder.find(roles);
+            Set<Desktop> attached = sockets.attached(desktops);
             Map<String, Integer> orphaned = orphans(desktops, roles);
             status = roles.status(orphaned, log);
-            // On a busy host this table is long, and there is usually no desktop of VNC.
-            Set<Integer> attachedByVnc = desktops.stream().anyMatch(Desktop::isOfVnc)
-                    ? DisplaySockets.attachedByVnc(tcpConnections())
-                    : Set.of();
             List<ObservedSession> sessions = new ArrayList<>();
             for (Desktop desktop : desktops) {
-                boolean isAttached = attached.contains(desktop.display())
-                        || (desktop.isOfVnc() && attachedByVnc.contains(desktop.display()));
+                boolean isAttached = attached.contains(desktop);
                 // No client can get back to it, so its user needs a new session.
                 if (isAttached || !orphaned.containsKey(desktop.key())) {
-                    sessions.add(observed(desktop, isAttached));
+                    userOf(desktop).ifPresent(user -> sessions.add(observed(desktop, user, isAttached, roles)));
                 }
             }
             forgetEnded(sessions);
@@ -108,7 +101,23 @@ public final class XrdpSessionSource implements SessionSource {
         }
     }
 
-    /** By key, since any user can start a process that claims the display of a colleague. */
+    /** Returns the displays that have no client, by their owner. */
+    Multimap<String, Integer> detachedDisplays() throws SessionSourceException {
+        try {
+            List<Desktop> desktops = look().desktops();
+            Set<Desktop> attached = sockets.attached(desktops);
+            Multimap<String, Integer> detached = HashMultimap.create();
+            for (Desktop desktop : desktops) {
+                if (!attached.contains(desktop)) {
+                    processes.owner(desktop.server()).ifPresent(user -> detached.put(user, desktop.display()));
+                }
+            }
+            return detached;
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
     private Map<String, Integer> orphans(List<Desktop> desktops, XrdpProcesses roles) {
         Map<String, Integer> orphans = desktops.stream()
                 .filter(desktop -> roles.isOrphaned(desktop.server()))
@@ -147,27 +156,13 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     @Override
-    public Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections) throws SessionSourceException {
-        return displaysOf(connections, unixSockets());
-    }
-
-    Map<HostConnection, Integer> displaysOf(Set<HostConnection> connections, String unixSockets)
-            throws SessionSourceException {
+    public Map<HostConnection, Set<String>> desktopsOf(Set<HostConnection> wanted) throws SessionSourceException {
         try {
             Look look = look();
-            List<Integer> ofVnc = look.desktops().stream()
-                    .filter(Desktop::isOfVnc)
-                    .map(Desktop::display)
-                    .toList();
-            return new XrdpConnections(connections, tcpConnections(), unixSockets, ofVnc)
-                    .trace(look.processes().connections(), processes);
+            return connections.trace(wanted, look.processes(), look.desktops());
         } catch (IOException e) {
             throw unreadable(e);
         }
-    }
-
-    private static String unixSockets() throws SessionSourceException {
-        return new BoundedCommand(SOCKETS_TIME_LIMIT, MAXIMUM_SOCKETS_BYTES).run(SOCKETS_COMMAND);
     }
 
     @Override
@@ -199,13 +194,9 @@ public final class XrdpSessionSource implements SessionSource {
             if (desktop.isEmpty()) {
                 return;
             }
-            for (long inode : DisplaySockets.peers(unixSockets(), desktop.get().display())) {
-                endConnection(inode);
-            }
-            if (desktop.get().isOfVnc()) {
-                for (long inode : DisplaySockets.vncClients(
-                        tcpConnections(), desktop.get().display())) {
-                    endConnection(inode);
+            for (DisplaySockets.Link link : sockets.links(List.of(desktop.get()))) {
+                if (sockets.leadsTo(link, desktop.get())) {
+                    endConnection(link.client());
                 }
             }
         } catch (IOException e) {
@@ -236,13 +227,12 @@ public final class XrdpSessionSource implements SessionSource {
     @Override
     public void message(String key, UserMessage message) throws SessionSourceException {
         try {
-            Optional<Desktop> desktop = desktops(new XrdpProcesses(processes.read()), processes::inFull).stream()
-                    .filter(found -> found.key().equals(key))
-                    .findFirst();
-            if (desktop.isEmpty()) {
+            Optional<Desktop> desktop = look().desktop(key);
+            Optional<String> user = desktop.isPresent() ? userOf(desktop.get()) : Optional.empty();
+            if (user.isEmpty()) {
                 throw new SessionSourceException(SessionSourceException.Kind.FAILED, "the session is gone");
             }
-            messages.show(userOf(desktop.get()), desktop.get().display(), message);
+            messages.show(user.get(), desktop.get().display(), message);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -253,10 +243,10 @@ public final class XrdpSessionSource implements SessionSource {
      * connections.
      */
     void endConnection(long inode) throws IOException, SessionSourceException {
-        List<HostProcess> connections = new XrdpProcesses(processes.read()).connections();
-        for (HostProcess process : connections) {
+        XrdpProcesses xrdp = XrdpProcesses.read(processes, accounts);
+        for (HostProcess process : xrdp.connections()) {
             if (processes.sockets(process.pid()).contains(inode)) {
-                if (connections.size() == 1) {
+                if (xrdp.connections().size() == 1) {
                     throw SessionSourceException.unsupported(
                             "disconnect a single client: xrdp serves all clients in one process; set fork=true in"
                                     + " xrdp.ini");
@@ -286,47 +276,35 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     /**
-     * Returns the owner of a desktop. While the directory service does not answer, the owner is only a number, which
-     * the brokers would treat as another user, and so consider the user's own session ended.
+     * Returns the owner of a desktop, unless it has ended. The first name stays: a setuid program would change it, and
+     * while the directory service does not answer it is only a number, which the brokers would treat as another user.
      */
-    private synchronized String userOf(Desktop desktop) {
-        String owner = desktop.server().user();
-        if (owner.startsWith(OwnerNames.NUMBER)) {
-            return users.getOrDefault(desktop.key(), owner.substring(OwnerNames.NUMBER.length()));
+    private Optional<String> userOf(Desktop desktop) throws IOException {
+        String known = users.get(desktop.key());
+        if (known != null) {
+            return Optional.of(known);
         }
-        users.put(desktop.key(), owner);
-        return owner;
+        Optional<String> owner = processes.owner(desktop.server());
+        // Xorg's setuid wrapper runs as root for a moment.
+        owner.filter(name -> !name.startsWith(OwnerNames.NUMBER) && !name.equals("root"))
+                .ifPresent(name -> users.put(desktop.key(), name));
+        return owner.map(name -> name.replaceFirst("^" + OwnerNames.NUMBER, ""));
     }
 
-    private ObservedSession observed(Desktop desktop, boolean attached) {
-        XDisplay display =
-                new XDisplay(desktop.display(), desktop.server().started(), log.alternateShell(desktop.display()));
+    private ObservedSession observed(Desktop desktop, String user, boolean attached, XrdpProcesses roles) {
+        // Anybody can forge this line of the log for a colleague's display.
+        Optional<String> shell =
+                log.alternateShell(desktop.display()).filter(any -> roles.bypassesHelper(desktop.server()));
+        XDisplay display = new XDisplay(desktop.display(), desktop.server().started(), shell);
         return new ObservedSession(
                 desktop.key(),
-                new UserName(userOf(desktop)),
+                new UserName(user),
                 attached ? ObservedState.ACTIVE : ObservedState.DISCONNECTED,
                 // xrdp sees the address of the RDP listener, which alone knows that of the client.
                 Optional.empty(),
                 Instant.now().minus(desktop.server().age(clock)),
                 false,
                 Optional.of(display));
-    }
-
-    private String network(String table) throws IOException {
-        return Files.readString(proc.resolve("net").resolve(table), StandardCharsets.ISO_8859_1);
-    }
-
-    /** A machine without IPv6 has one table only. */
-    private String tcpConnections() throws IOException {
-        return network("tcp") + (Files.exists(proc.resolve("net").resolve("tcp6")) ? network("tcp6") : "");
-    }
-
-    private List<Desktop> desktops(XrdpProcesses all, Details details) throws IOException {
-        List<Desktop> desktops = new ArrayList<>();
-        for (HostProcess server : all.xServers()) {
-            details.of(server).flatMap(XrdpSessionSource::desktop).ifPresent(desktops::add);
-        }
-        return desktops;
     }
 
     /** Finds a desktop, unless it was found a moment ago. Its owner does not matter here. */
@@ -338,29 +316,17 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     private Look look() throws IOException {
-        XrdpProcesses all = new XrdpProcesses(processes.read());
-        List<Desktop> desktops = desktops(all, processes::withArguments);
+        XrdpProcesses all = XrdpProcesses.read(processes, accounts);
+        List<Desktop> desktops = finder.find(all);
         // The time after reading: on a very busy host, reading itself takes longer than the list may be used.
         Look look = new Look(clock.sinceBoot(), all, desktops);
         latest = Optional.of(look);
         return look;
     }
 
-    private static Optional<Desktop> desktop(HostProcess server) {
-        return server.arguments().stream()
-                .filter(argument -> argument.matches(":\\d{1,6}"))
-                .map(argument -> new Desktop(server, Integer.parseInt(argument.substring(1))))
-                .findFirst();
-    }
-
     private static SessionSourceException unreadable(IOException e) {
         return new SessionSourceException(
                 SessionSourceException.Kind.UNAVAILABLE, "cannot read /proc: " + e.getMessage(), e);
-    }
-
-    /** Reads further data of a process, if it still exists. */
-    private interface Details {
-        Optional<HostProcess> of(HostProcess process) throws IOException;
     }
 
     /** The desktops at one time. */
@@ -369,23 +335,6 @@ public final class XrdpSessionSource implements SessionSource {
             return desktops.stream()
                     .filter(desktop -> desktop.key().equals(key))
                     .findFirst();
-        }
-    }
-
-    /**
-     * A desktop of a user.
-     *
-     * @param server its X server
-     * @param display number of its display
-     */
-    private record Desktop(HostProcess server, int display) {
-        boolean isOfVnc() {
-            return VNC_SERVERS.contains(server.name());
-        }
-
-        /** Display numbers are reused; together with the start time of the server they are unique. */
-        String key() {
-            return "xrdp-" + display + "-" + server.startTicks();
         }
     }
 }

@@ -3,6 +3,8 @@ package io.usher.node.agent.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimap;
 import io.usher.core.model.host.ObservedState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,6 +76,8 @@ class LogindSessionSourceTest {
             IdleHint=no
             """;
 
+    private final Multimap<String, Integer> detached = HashMultimap.create();
+
     @TempDir
     private Path machine;
 
@@ -104,9 +108,8 @@ class LogindSessionSourceTest {
                 """.formatted(machine));
         Files.setPosixFilePermissions(loginctl, PosixFilePermissions.fromString("rwx------"));
         knows(SESSIONS, PROPERTIES);
-        Files.createFile(sockets());
         source = new LogindSessionSource(
-                loginctl.toString(), () -> Duration.ofMinutes(15), new TerminalMessages(machine), sockets());
+                loginctl.toString(), () -> Duration.ofMinutes(15), new TerminalMessages(machine), () -> detached);
     }
 
     @Test
@@ -128,17 +131,14 @@ class LogindSessionSourceTest {
 
     @Test
     void seesWhetherAClientIsConnectedToASessionOfXrdp() throws Exception {
-        String listening =
-                "0000000023d98818: 00000002 00000000 00010000 0001 01 10037 /run/xrdp/sockdir/xrdp_display_10\n";
-        String connected =
-                "00000000770291ca: 00000003 00000000 00000000 0001 03 10046 /run/xrdp/sockdir/xrdp_display_10\n";
         knows("c4 1001 alice\n", "Id=c4\nName=alice\nTimestampMonotonic=1\nDisplay=:10\nClass=user\nState=active\n");
         assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.ACTIVE);
 
-        Files.writeString(sockets(), listening);
+        detached.put("alice", 10);
         assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.DISCONNECTED);
 
-        Files.writeString(sockets(), listening + connected);
+        detached.clear();
+        detached.put("mallory", 10);
         assertThat(source.observe()).extracting(ObservedSession::state).containsExactly(ObservedState.ACTIVE);
     }
 
@@ -186,10 +186,6 @@ class LogindSessionSourceTest {
         knows(SESSIONS, PROPERTIES.replace("TimestampMonotonic=62000000\n", ""));
 
         assertKind(() -> source.observe(), SessionSourceException.Kind.MALFORMED);
-    }
-
-    private Path sockets() {
-        return machine.resolve("unix");
     }
 
     private void knows(String sessions, String properties) throws IOException {

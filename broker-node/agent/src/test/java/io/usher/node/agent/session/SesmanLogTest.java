@@ -129,6 +129,14 @@ class SesmanLogTest {
         assertThat(log.unserved()).isEqualTo(Map.of());
     }
 
+    @Test
+    void remembersAnAcceptedPasswordWhenSomebodyElseFailsUnderThatName() throws IOException {
+        says(TAKEN + "bob, ip 127.0.0.1:40000");
+        says("[INFO ] ++ reconnected session: username eve, display :10.0, session_pid 7, ip ::1");
+        says("[INFO ] AUTHFAIL: user=bob ip=::1 time=1798000000");
+        assertThat(log.accepted()).containsOnlyKeys("bob", "eve");
+    }
+
     private Set<String> says(String message) throws IOException {
         now = now.plusSeconds(1);
         String line = "[20261223-06:13:10] " + message + "\n";

@@ -6,63 +6,17 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.usher.core.model.host.ObservedState;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Works on a copy of what a real xrdp 0.9.21 host shows in /proc: alice on display 10 and bob on 11, alice attached.
- */
-class XrdpSessionSourceTest {
-    private static final String SOCKETS = """
-            Num       RefCount Protocol Flags    Type St Inode Path
-            0000000023d98818: 00000002 00000000 00010000 0001 01 10037 /run/xrdp/sockdir/xrdp_display_10
-            00000000db0bedcb: 00000002 00000000 00000000 0002 01 10038 /run/xrdp/sockdir/xrdp_disconnect_display_10
-            00000000fc555957: 00000002 00000000 00010000 0001 01  9015 /run/xrdp/sockdir/xrdp_chansrv_audio_out_socket_10
-            00000000c42fad15: 00000003 00000000 00000000 0001 03  8995 /run/xrdp/sockdir/xrdp_chansrv_socket_11
-            00000000770291ca: 00000003 00000000 00000000 0001 03 10046 /run/xrdp/sockdir/xrdp_display_10
-            0000000023d98819: 00000002 00000000 00010000 0001 01 10137 /run/xrdp/sockdir/xrdp_display_11
-            """;
-
-    @TempDir
-    private Path proc;
-
-    private final List<String> signals = new ArrayList<>();
-    private Duration now = Duration.ofMinutes(15);
-    private XrdpSessionSource source = new XrdpSessionSource(() -> now);
-
-    @BeforeEach
-    void copyTheHost() throws IOException {
-        process(1, 0, "bash", 10);
-        process(17, 1, "xrdp-sesman", 100);
-        process(18, 1, "xrdp", 101);
-        process(63, 18, "xrdp", 81_000);
-        process(64, 17, "xrdp-sesman", 81_100);
-        process(65, 64, "openbox", 81_340);
-        process(66, 64, "Xorg", 81_354, "/usr/lib/xorg/Xorg", ":10", "-auth", ".Xauthority");
-        process(74, 64, "xrdp-chansrv", 81_360);
-        process(75, 65, "xterm", 81_370);
-        process(80, 17, "xrdp-sesman", 82_000);
-        process(81, 80, "sh (start) wm", 82_010);
-        process(82, 80, "Xorg", 82_020, "/usr/lib/xorg/Xorg", ":11");
-        // A desktop of the machine's own, which is none of ours.
-        process(90, 1, "Xorg", 50, "/usr/lib/xorg/Xorg", ":0");
-        Files.createDirectory(proc.resolve("net"));
-        Files.writeString(proc.resolve("net/unix"), SOCKETS);
-        source = new XrdpSessionSource(proc, recorded(), () -> now);
-    }
-
+class XrdpSessionSourceTest extends SampleProc {
     @Test
     void seesWhoIsConnectedAndWhoIsNot() throws Exception {
         List<ObservedSession> sessions = source.observe();
@@ -92,19 +46,11 @@ class XrdpSessionSourceTest {
     }
 
     @Test
-    void keepsADesktopWhoseDisplayAnotherProcessClaims() throws Exception {
-        process(200, 75, "xrdp-sesexec", 85_000);
-        process(201, 200, "Xorg", 85_001, "Xorg", ":11");
-
-        assertThat(source.observe()).extracting(ObservedSession::key).containsExactly("xrdp-10-81354", "xrdp-11-82020");
-    }
-
-    @Test
     void keepsTheUserOfADesktopWhileTheDirectoryOfUsersDoesNotAnswer() throws Exception {
         Map<String, String> names = new TreeMap<>(Map.of("66", "alice", "82", "#10002"));
         OwnerNames owners =
                 directory -> names.getOrDefault(proc.relativize(directory).toString(), "root");
-        source = new XrdpSessionSource(proc, owners, recorded(), () -> now);
+        source = sourceWith(owners);
         assertThat(users()).containsExactly("alice", "10002");
 
         names.putAll(Map.of("66", "#10001", "82", "bob"));
@@ -121,7 +67,7 @@ class XrdpSessionSourceTest {
             asked.add(proc.relativize(directory).toString());
             return "alice";
         };
-        source = new XrdpSessionSource(proc, owners, recorded(), () -> now);
+        source = sourceWith(owners);
 
         source.observe();
 
@@ -136,6 +82,7 @@ class XrdpSessionSourceTest {
         process(110, 17, "xrdp-sesman", 84_000);
         process(111, 110, "Xtigervnc", 84_002, "Xvnc", ":13");
 
+        sockets(102, 5002);
         // One client is attached to display 12, by xrdp's process 63; display 13 listens for the next.
         Files.writeString(proc.resolve("net/tcp"), """
                   sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
@@ -150,12 +97,12 @@ class XrdpSessionSourceTest {
                         tuple("xrdp-12-83002", ObservedState.ACTIVE),
                         tuple("xrdp-13-84002", ObservedState.DISCONNECTED))
                 .hasSize(4);
-        assertThat(DisplaySockets.vncClients(Files.readString(proc.resolve("net/tcp")), 12))
-                .containsExactly(5003L);
+        sockets(63, 5003);
+        source.disconnect("xrdp-12-83002");
 
         source.end("xrdp-12-83002");
         source.reset("xrdp-13-84002");
-        assertThat(signals).containsExactly("TERM 101", "KILL 111", "KILL 111");
+        assertThat(signals).containsExactly("TERM 63", "TERM 101", "KILL 111", "KILL 111");
     }
 
     @Test
@@ -195,7 +142,7 @@ class XrdpSessionSourceTest {
         OwnerNames hanging = directory -> {
             throw new AssertionError("asked whose " + directory + " is");
         };
-        source = new XrdpSessionSource(proc, hanging, recorded(), () -> now);
+        source = sourceWith(hanging);
 
         source.reset("xrdp-10-81354");
         Files.writeString(proc.resolve("82/cmdline"), "");
@@ -210,7 +157,7 @@ class XrdpSessionSourceTest {
         OwnerNames hanging = directory -> {
             throw new AssertionError("asked whose " + directory + " is");
         };
-        source = new XrdpSessionSource(proc, hanging, recorded(), () -> now);
+        source = sourceWith(hanging);
 
         assertThat(new RebootCommandSource(source, List.of(), Duration.ofSeconds(1)).keys())
                 .containsExactly("xrdp-10-81354", "xrdp-11-82020");
@@ -280,24 +227,20 @@ class XrdpSessionSourceTest {
     }
 
     @Test
-    void findsTheConnectionOfADisplay() throws IOException {
-        String sockets = """
-                u_str ESTAB 0      0                                        * 9961             * 10045
-                u_str ESTAB 0      0      /run/xrdp/sockdir/xrdp_display_10 10046              * 10045
-                u_str ESTAB 0      0      /run/xrdp/sockdir/xrdp_display_1 10047              * 777
-                """;
-        Path descriptors = Files.createDirectory(proc.resolve("63/fd"));
-        Files.createSymbolicLink(descriptors.resolve("5"), Path.of("/dev/null"));
-        Files.createSymbolicLink(descriptors.resolve("7"), Path.of("socket:[10045]"));
-
-        assertThat(DisplaySockets.peers(sockets, 10)).isEqualTo(Set.of(10045L));
-        assertThat(new ProcessTable(proc).sockets(63)).containsExactly(10045L);
-        assertThat(new ProcessTable(proc).sockets(4)).isEmpty();
+    void disconnectsTheClientOfOneDisplay() throws Exception {
+        sockets(63, 10045);
+        Files.createSymbolicLink(proc.resolve("63/fd/5"), Path.of("/dev/null"));
+        source.disconnect("xrdp-11-82020");
+        assertThat(signals).isEmpty();
+        source.disconnect("xrdp-10-81354");
+        assertThat(signals).containsExactly("TERM 63");
     }
 
     @Test
     void tracesRelayedClientsToTheirDisplays() throws Exception {
-        process(102, 80, "Xvnc", 83_002, "Xvnc", ":12");
+        process(100, 17, "xrdp-sesexec", 83_000);
+        process(102, 100, "Xvnc", 83_002, "Xvnc", ":12");
+        sockets(102, 706);
         process(120, 18, "xrdp", 84_000);
         process(121, 18, "xrdp", 85_000);
         Files.writeString(proc.resolve("net/tcp"), """
@@ -305,32 +248,21 @@ class XrdpSessionSourceTest {
                    1: 0100007F:0D3E 0100007F:9C43 01 00000000:00000000 00:00000000 00000000 0 0 703 1
                    2: 0200007F:0D3E 0200007F:9C43 01 00000000:00000000 00:00000000 00000000 0 0 704 1
                    3: 0100007F:A2C4 0100007F:1718 01 00000000:00000000 00:00000000 00000000 0 0 705 1
+                   4: 0100007F:1718 0100007F:A2C4 01 00000000:00000000 00:00000000 00000000 61001 0 706 1
                 """);
         String mapped = "0000000000000000FFFF00000100007F";
         Files.writeString(
                 proc.resolve("net/tcp6"), "0: " + mapped + ":0D3E " + mapped + ":9C42 01 0:0 0:0 0 0 0 702 1");
-        String unix = "u_str ESTAB 0 0 /run/xrdp/sockdir/xrdp_display_10 10046 * 10045";
         sockets(63, 701, 704, 10045);
         sockets(120, 702, 705);
         sockets(121, 703);
         Set<HostConnection> all = Set.of(from(40_001), from(40_002), from(40_003));
 
-        assertThat(source.displaysOf(all, unix)).isEqualTo(Map.of(from(40_001), 10, from(40_002), 12));
+        assertThat(source.desktopsOf(all))
+                .isEqualTo(Map.of(from(40_001), Set.of("xrdp-10-81354"), from(40_002), Set.of("xrdp-12-83002")));
 
         sockets(18, 703, 10045);
-        assertThatThrownBy(() -> source.displaysOf(all, unix)).hasMessageContaining("set fork=true");
-    }
-
-    private static HostConnection from(int port) {
-        InetAddress local = InetAddress.getLoopbackAddress();
-        return new HostConnection(new InetSocketAddress(local, port), new InetSocketAddress(local, 3390));
-    }
-
-    private void sockets(long pid, long... inodes) throws IOException {
-        Path descriptors = Files.createDirectory(proc.resolve(pid + "/fd"));
-        for (long inode : inodes) {
-            Files.createSymbolicLink(descriptors.resolve("" + inode), Path.of("socket:[" + inode + "]"));
-        }
+        assertThatThrownBy(() -> source.desktopsOf(all)).hasMessageContaining("set fork=true");
     }
 
     @Test
@@ -347,35 +279,5 @@ class XrdpSessionSourceTest {
 
     private List<String> users() throws SessionSourceException {
         return source.observe().stream().map(session -> session.user().value()).toList();
-    }
-
-    private void process(long pid, long parent, String name, long startTicks, String... arguments) throws IOException {
-        Path directory = Files.createDirectory(proc.resolve(Long.toString(pid)));
-        String fields = " 0".repeat(17);
-        Files.writeString(
-                directory.resolve("stat"),
-                pid + " (" + name + ") S " + parent + fields + " " + startTicks + " 315527168 18100\n");
-        Files.writeString(directory.resolve("cmdline"), String.join("\0", arguments));
-    }
-
-    private void remove(long pid) throws IOException {
-        Path directory = proc.resolve(Long.toString(pid));
-        Files.delete(directory.resolve("stat"));
-        Files.delete(directory.resolve("cmdline"));
-        Files.delete(directory);
-    }
-
-    private ProcessSignals recorded() {
-        return new ProcessSignals() {
-            @Override
-            public boolean terminate(long pid) {
-                return signals.add("TERM " + pid);
-            }
-
-            @Override
-            public boolean kill(long pid) {
-                return signals.add("KILL " + pid);
-            }
-        };
     }
 }
