@@ -1,7 +1,9 @@
 // Hosts that require NLA, in a tab: part of ActiveDirectoryIT.
 import assert from "node:assert/strict";
+import { cp, rename } from "node:fs/promises";
 import { withBrowser } from "./browser.mjs";
-import { inThreeWidths, picture, signIn, site, step, visit } from "./portal-steps.mjs";
+import { usherText } from "./commands.mjs";
+import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
 
@@ -23,6 +25,29 @@ async function enterPassword(page, advice, password) {
   await page.waitForURL("**/desktop.html?*", { waitUntil: "commit" });
 }
 
+async function withNewCertificate(page) {
+  const trust = async () => JSON.parse(await usherText("host", "get", "member", "--output=json")).host.trust;
+  const isFree = async () => JSON.parse(await usherText("session", "list", "--output=json")).sessions.length === 0;
+  await step("a machine with another certificate and without the host's Kerberos key gets no logon", async () => {
+    await until("Kerberos is on record", async () => (await trust()).proof === "PROOF_KERBEROS");
+    await page.goto(portal);
+    await usherText("session", "log-off", "--host=member", "--yes");
+    await until("her session has ended", isFree);
+    await rename(site.keytab, `${site.keytab}.away`);
+    await cp(site.renewed, site.certificate, { recursive: true });
+    await open(page, "member");
+    await page.getByText("identity of the remote computer could not be verified").waitFor();
+    await until("no session ties her to it", isFree);
+  });
+  await step("the host itself proves that certificate with Kerberos", async () => {
+    const { presented } = await trust();
+    await rename(`${site.keytab}.away`, site.keytab);
+    await open(page, "member");
+    await page.waitForFunction(showsRed);
+    await until("it is trusted", async () => (await trust()).trusted.certificateSha256 === presented.certificateSha256);
+  });
+}
+
 async function withPassword(browser) {
   const page = await visit(browser, portal);
   await step("vera signs in with the directory, and Kerberos opens a desktop without a question", async () => {
@@ -30,6 +55,7 @@ async function withPassword(browser) {
     await page.getByRole("link", { name: "member" }).click();
     await page.waitForFunction(showsRed);
   });
+  await withNewCertificate(page);
   await step("FreeRDP knows her by another password, which the portal asks for", async () => {
     await open(page, "freerdp");
     await page.getByText("Windows didn’t accept your password").waitFor();

@@ -156,6 +156,21 @@ async function anUnreachableHostIsNamedWithCauseAndRemedy(page) {
   await fitsEverywhere(page, "health-host");
 }
 
+async function aNewCertificateIsTrusted(page) {
+  const report = (digits, nla) => site.call("HostIdentityService/ReportHostIdentity",
+    { name: "hosts/d1", identity: { certificateSha256: digits.repeat(8), nla } });
+  await report("0123abcd", true);
+  await report("4567cdef", false);
+  await page.goto(`${address}#find=hosts/d1`);
+  await page.getByText("Trusted (first use)").waitFor();
+  await fitsEverywhere(page, "trust-host");
+  await button(page, "Trust the new identity of d1").click();
+  await page.getByText("The host no longer uses NLA.").waitFor();
+  await fitsEverywhere(page, "trust-dialog");
+  await confirm(page, "Trust");
+  await page.getByText("Trusted (administrator)").waitFor();
+}
+
 async function aStoppedGatewayIsRemoved(page) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
   const gateway = {
@@ -226,7 +241,8 @@ await withBrowser(async (browser) => {
   for (const story of [
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
-    theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy
+    theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
+    aNewCertificateIsTrusted
   ]) {
     await story(page).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

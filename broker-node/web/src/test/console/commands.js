@@ -15,6 +15,7 @@ import { addMachine, revoke } from "./join.js";
 import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
+import { trustHost } from "./host-trust.js";
 import { editPower } from "./power-form.js";
 import { resetHost, setMachine, startHost, stopHost } from "./power.js";
 import { edit, publish, withdraw } from "./publish.js";
@@ -134,6 +135,7 @@ const FORMS = [
     timeZone: "Europe/Berlin", resetAfterLogOff: true, stopAgentless: true
   }],
   [editPower({ ...poweredLab, ...scheduled, autoPower: true }), { scheduledMinimums: "", holidays: "" }],
+  [trustHost("hosts/spare", {}, { certificateSha256: "ab".repeat(32), nla: true })],
   [grantRole(), { identity: "group:help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
   [unlock("-alice")],

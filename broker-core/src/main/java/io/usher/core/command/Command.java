@@ -43,6 +43,7 @@ public sealed interface Command
                 MarkHostLost,
                 MarkHostOff,
                 MoveHost,
+                RecordHostIdentity,
                 PermitPowerCall,
                 PromoteBroker,
                 ProposeAuthorities,

@@ -14,6 +14,6 @@ public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySet
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
+        return security.verifyAgentlessHosts() ? FeatureLevel.HOST_IDENTITY : FeatureLevel.SECURITY;
     }
 }

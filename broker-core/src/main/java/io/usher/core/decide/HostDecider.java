@@ -5,6 +5,7 @@ import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.MoveHost;
+import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.UpdateHost;
@@ -44,6 +45,7 @@ final class HostDecider {
             .on(AddHost.class, HostDecider::add)
             .on(MarkHostLost.class, HostDecider::markLost)
             .on(MoveHost.class, HostDecider::move)
+            .on(RecordHostIdentity.class, HostDecider::recordIdentity)
             .on(RemoveHost.class, HostDecider::remove)
             .on(UpdateHost.class, HostDecider::update);
 
@@ -99,6 +101,18 @@ final class HostDecider {
                 });
     }
 
+    private Ruling recordIdentity(RecordHostIdentity command) {
+        Optional<Host> found = view.host(command.id())
+                .filter(host -> host.settings().agentlessAddress().isPresent());
+        if (found.isEmpty()) {
+            return notFound(command.id());
+        }
+        Host host = found.get().with(command.appliedTo(found.get()));
+        return host.equals(found.get())
+                ? Ruling.answer(new HostAnswer(host))
+                : Ruling.answer(new HostAnswer(host), new HostChanged(host, HostChange.IDENTITY_CHANGED));
+    }
+
     private Optional<Ruling> refuseToClose(Host host, UpdateHost command) {
         return new LogonDecider(view, context)
                 .refuseToClose(host.pool(), List.of(host), command.settings().logonControl());
@@ -145,7 +159,8 @@ final class HostDecider {
                 host.status(),
                 context.position(),
                 Optional.empty(),
-                host.power());
+                host.power(),
+                host.trust());
         events.add(new HostChanged(moved, HostChange.CREATED));
         return enrolled.moving(command.pool(), events);
     }

@@ -25,5 +25,7 @@ public enum HostChange {
     /** It became healthy, unhealthy or recovering, or its problems changed. */
     HEALTH_CHANGED,
     /** The outcome of a logon was recorded or forgotten, without a change of health. */
-    LOGON_HISTORY_CHANGED
+    LOGON_HISTORY_CHANGED,
+    /** Its trusted identity changed, or the one that it presents. */
+    IDENTITY_CHANGED
 }

@@ -255,11 +255,14 @@ public final class AuditWriter {
         }
     }
 
-    /** Reports of the host are not changes by a person, so only its settings and its power count. */
+    /** Reports of the host are not changes by a person, so only its settings, identity and power count. */
     private void take(Host host, HostChange change) {
         String name = "hosts/" + host.id();
         Optional<Host> known = before.host(host.id());
         differ(name, known.map(Host::settings), Optional.of(host.settings()));
+        if (change == HostChange.IDENTITY_CHANGED) {
+            differ(name, known.flatMap(Host::trust), host.trust());
+        }
         if (change == HostChange.POWER_CHANGED) {
             add(
                     name,

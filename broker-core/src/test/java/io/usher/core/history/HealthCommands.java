@@ -2,6 +2,7 @@ package io.usher.core.history;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.ExpireLeases;
+import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLogon;
 import io.usher.core.model.broker.FeatureLevel;
@@ -10,6 +11,8 @@ import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
+import io.usher.core.model.host.HostIdentity;
+import io.usher.core.model.host.IdentityProof;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
@@ -31,6 +34,13 @@ record HealthCommands(Chance chance) {
                 : new Fence(session.id().created());
         return new ReportLogon(
                 session.id(), fence, outcome(), "", Optional.of(Duration.ofMillis(chance.between(0, 9_000))));
+    }
+
+    Command recordIdentity() {
+        HostIdentity identity =
+                new HostIdentity(chance.oneOf(List.of("", "a", "b")).repeat(64), chance.percent(70));
+        return new RecordHostIdentity(
+                chance.oneOf(Names.HOSTS), identity, chance.oneOf(List.of(IdentityProof.values())));
     }
 
     ReportInventory withHealth(ReportInventory inventory, BrokerView view) {

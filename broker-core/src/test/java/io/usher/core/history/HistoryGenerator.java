@@ -92,6 +92,7 @@ public final class HistoryGenerator {
         HealthCommands health = new HealthCommands(chance);
         add(15, view -> health.withHealth(hosts.reportInventory(view), view));
         add(4, health::reportLogon);
+        add(2, view -> health.recordIdentity());
         add(6, hosts::reportLoads);
         add(3, view -> new ReviewScaling());
         add(5, view -> new ExpireLeases(chance.between(1, 4)));

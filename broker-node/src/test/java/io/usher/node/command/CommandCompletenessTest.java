@@ -31,6 +31,7 @@ import io.usher.core.command.GrantRole;
 import io.usher.core.command.LeaveQueue;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RemoveGateway;
 import io.usher.core.command.RemoveHost;
@@ -207,6 +208,7 @@ class CommandCompletenessTest {
         broker.apply(REGISTERED);
         send("host update h1 --weight 5", UpdateHost.class);
         send("host add win7:3389 --pool office --agentless", AddHost.class);
+        send("host trust win7 --certificate " + "ab".repeat(32), RecordHostIdentity.class);
         send("binding create h1 --pool office --user anna", CreateBinding.class);
         send("binding delete h1 --yes", DeleteBinding.class);
         send("host drain h1 --until-restart", ControlHostLogons.class);

@@ -200,6 +200,7 @@ class CompletenessTest {
             "GetPortalIdentity",
             "RegisterGateway",
             "ReportLogon",
+            "ReportHostIdentity",
             "GetSignIn",
             "DeleteSignIn",
             "RedeemSignInLink",

@@ -34,6 +34,7 @@ import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
+import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -83,6 +84,7 @@ public final class FakeBroker implements AutoCloseable {
             DecisionServiceGrpc.getServiceDescriptor(),
             WhatIfServiceGrpc.getServiceDescriptor(),
             HostHealthServiceGrpc.getServiceDescriptor(),
+            HostIdentityServiceGrpc.getServiceDescriptor(),
             HostServiceGrpc.getServiceDescriptor(),
             PoolServiceGrpc.getServiceDescriptor(),
             ResourceServiceGrpc.getServiceDescriptor(),

@@ -3,10 +3,13 @@ package io.usher.it.desktops;
 import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
+import io.usher.node.pki.Credentials;
+import io.usher.node.pki.PemFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +117,17 @@ public final class DesktopHost implements AutoCloseable {
 
     void startXrdp() {
         start("xrdp", List.of("sh", "-c", "rm -f /run/xrdp/xrdp.pid; exec xrdp --nodaemon"));
+    }
+
+    /** Has xrdp present another certificate from its next connection on. */
+    void useCertificate(Credentials credentials) throws IOException {
+        Path folder = files.directory().resolve("etc/xrdp");
+        String stem = "tls-" + credentials.certificate().getSerialNumber();
+        PemFiles.write(folder, stem, credentials);
+        // Newer versions of xrdp read the key as a user of their own.
+        Files.setPosixFilePermissions(folder.resolve(stem + ".key"), PosixFilePermissions.fromString("rw-r--r--"));
+        files.set("xrdp.ini", "certificate", "/etc/xrdp/" + stem + ".crt");
+        files.set("xrdp.ini", "key_file", "/etc/xrdp/" + stem + ".key");
     }
 
     /** Whether something on it listens at a port. */

@@ -6,11 +6,15 @@ import io.usher.it.client.Endpoint;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.PemFiles;
 import io.usher.proto.v1.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,8 +22,9 @@ import java.util.stream.Collectors;
  * Two real RDP servers without anything of Usher, which have the pool and the resource "agentless".
  *
  * @param gateway the machine of the gateway that is responsible for them
+ * @param ca which that gateway trusts
  */
-record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway) {
+record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway, Authority ca) {
     static final int XRDP_COLOUR = 0x802080;
     static final int SHADOW_COLOUR = 0xc02020;
     static final int AGENT_CHECK_PORT = 3333;
@@ -31,14 +36,15 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway)
         site.run("pool create agentless --counters=sessions");
         site.run("resource create agentless --pool=agentless");
         // No story cuts h1 off from the brokers.
-        startGateway(lab.h1(), lab.cluster());
+        Authority ca = startGateway(lab.h1(), lab.cluster());
+        site.run("security update --verify-agentless-hosts");
         site.run("host add " + xrdp.address() + ":" + DesktopHost.SESSION_PORT
                 + " --id=xrdp --pool=agentless --agentless");
         site.run("host add " + shadow.endpoint() + " --id=shadow --pool=agentless --agentless");
         for (DesktopHost host : List.of(xrdp, shadow)) {
             site.awaitHost(host, "is up", found -> found.getState() == Host.State.STATE_UP);
         }
-        return new AgentlessHosts(xrdp, shadow, lab.h1());
+        return new AgentlessHosts(xrdp, shadow, lab.h1(), ca);
     }
 
     private static void listenOnTheNetwork(HostFiles files) {
@@ -63,7 +69,14 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway)
         return host;
     }
 
-    private static void startGateway(DesktopHost machine, TestCluster cluster) {
+    private static Authority startGateway(DesktopHost machine, TestCluster cluster) {
+        Authority ca = Authority.create("Hosts", Instant.now(), Duration.ofDays(1));
+        Path caFile = machine.log("hosts-ca.crt");
+        try {
+            PemFiles.writeCertificate(caFile, ca.credentials().certificate());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + caFile, e);
+        }
         machine.start(
                 "gateway",
                 List.of(
@@ -72,10 +85,12 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway)
                         "--ports=" + machine.gateway() + "=agentless",
                         "--agentless-hosts-listen=" + machine.address() + ":3392",
                         "--agentless-hosts-check-port=" + AGENT_CHECK_PORT,
+                        "--agentless-hosts-ca=" + caFile,
                         "--brokers="
                                 + cluster.endpoints().stream()
                                         .map(Endpoint::address)
                                         .collect(Collectors.joining(","))));
         Waiting.until("the gateway listens", LIMIT, () -> machine.isListening(DesktopHost.GATEWAY_PORT));
+        return ca;
     }
 }

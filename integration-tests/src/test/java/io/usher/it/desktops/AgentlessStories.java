@@ -9,11 +9,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.Credentials;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.Purpose;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostHealth;
+import io.usher.proto.v1.HostTrust;
 import io.usher.proto.v1.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.imageio.ImageIO;
@@ -34,6 +42,7 @@ class AgentlessStories {
     private final DesktopHost xrdp;
     private final DesktopHost shadow;
     private final DesktopHost gatewayMachine;
+    private final Authority ca;
 
     AgentlessStories(HostLab hosts) {
         lab = hosts.machines();
@@ -41,6 +50,7 @@ class AgentlessStories {
         xrdp = hosts.agentless().xrdp();
         shadow = hosts.agentless().shadow();
         gatewayMachine = hosts.agentless().gateway();
+        ca = hosts.agentless().ca();
     }
 
     @Test
@@ -83,6 +93,33 @@ class AgentlessStories {
         xrdp.startXrdp();
 
         site.awaitHost(xrdp, "recovers", host -> host.getHealth().getState() == HostHealth.State.STATE_RECOVERING);
+    }
+
+    @Test
+    void aNewCertificateNeedsTheCaOrConsent() throws IOException {
+        site.awaitHost(xrdp, "has an identity", Host::hasTrust);
+        drain(shadow);
+        String refused = site.assign("--user=alice agentless").getSession();
+        site.run("host enable shadow");
+
+        xrdp.useCertificate(issue("another.example"));
+        assertThat(visit(ALICE, SHADOW_COLOUR).getName()).isNotEqualTo(refused);
+        site.awaitHost(xrdp, "is unhealthy", host -> host.getHealth().getState() == HostHealth.State.STATE_UNHEALTHY);
+
+        site.run("host trust xrdp --yes");
+        site.awaitHost(xrdp, "recovers", host -> host.getHealth().getState() == HostHealth.State.STATE_RECOVERING);
+
+        xrdp.useCertificate(issue(xrdp.address()));
+        drain(shadow);
+        Path file = xrdp.log("renewed.rdp");
+        site.assign("--user=bob agentless --rdp=" + file);
+        assertThat(FileClient.isAdmitted(lab.clientMachine(), file)).isTrue();
+        site.awaitHost(xrdp, "is proved by the CA", host -> host.getTrust().getProof() == HostTrust.Proof.PROOF_CA);
+    }
+
+    private Credentials issue(String name) {
+        return ca.issue(
+                new Holder("xrdp", List.of(), List.of(name)), Purpose.SERVER, Instant.now(), Duration.ofHours(12));
     }
 
     @Test

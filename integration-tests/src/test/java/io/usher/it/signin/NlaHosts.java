@@ -46,15 +46,26 @@ final class NlaHosts implements AutoCloseable {
         return firstPort + 3;
     }
 
+    /** The member reads it for each connection. */
+    Path keytab() {
+        return folder.resolve("keytab");
+    }
+
+    /** The folder of the member's certificate, which it also reads for each connection. */
+    Path certificate() {
+        return folder.resolve("member-certificate");
+    }
+
     void start(Samba samba) throws IOException, GeneralSecurityException {
         String display = startScreen();
         Path sam = Files.writeString(folder.resolve("sam"), "vera:corp.example::" + ntHash() + ":::\n");
         startFreeRdp(display, freeRdpPort(), "/sec:nla", "/sam-file:" + sam, "+auth");
         startFreeRdp(display, firstPort + 1, "/sec:tls", "-auth");
-        Path keytab = folder.resolve("keytab");
+        Path keytab = keytab();
         samba.tool("spn add TERMSRV/localhost DC$");
         samba.tool("domain exportkeytab " + keytab + " --principal=TERMSRV/localhost");
-        Path certificate = TestCertificate.withRsa("localhost", folder).folder();
+        Path certificate =
+                Files.move(TestCertificate.withRsa("localhost", folder).folder(), certificate());
         Path users = Files.writeString(folder.resolve("ntlm-users"), "CORP:vera:" + LOCAL_PASSWORD + "\n");
         Path script = Path.of(System.getProperty("usher.source"), "integration-tests/src/test/python/nla_host.py");
         List<String> command = List.of(

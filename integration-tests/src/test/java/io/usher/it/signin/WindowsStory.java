@@ -44,6 +44,7 @@ final class WindowsStory {
         NlaHosts hosts = site.keep(new NlaHosts(site.folder()));
         int port = startGateway();
         hosts.start(samba);
+        usher("security update --verify-agentless-hosts", 0);
         publish("member", "localhost:" + hosts.memberPort());
         publish("freerdp", "127.0.0.1:" + hosts.freeRdpPort());
         publish("old", "127.0.0.1:" + hosts.oldTlsPort());
@@ -55,16 +56,27 @@ final class WindowsStory {
                 Duration.ofMinutes(1),
                 () -> !usher("host list", 0).contains("LOST"));
         Map<String, ?> facts = Map.of(
-                "port", port,
-                "password", password,
-                "localPassword", NlaHosts.LOCAL_PASSWORD,
-                "providerPassword", PROVIDER_PASSWORD);
+                "port",
+                port,
+                "keytab",
+                hosts.keytab().toString(),
+                "certificate",
+                hosts.certificate().toString(),
+                "renewed",
+                TestCertificate.withRsa("localhost", site.folder()).folder().toString(),
+                "password",
+                password,
+                "localPassword",
+                NlaHosts.LOCAL_PASSWORD,
+                "providerPassword",
+                PROVIDER_PASSWORD);
         PortalScript.run(site.folder(), "portal-windows.mjs", cluster, facts);
         checkHosts(password);
 
         // Neither the checks nor the passwords that the KDC refused have led to a logon or to NTLM.
         assertThat(hosts.attemptsAtMember())
                 .containsExactly(
+                        "logon Kerberos corp.example|vera|" + password,
                         "logon Kerberos corp.example|vera|" + password,
                         "logon Kerberos corp.example|vera|" + password,
                         "refused NTLM");
@@ -86,6 +98,9 @@ final class WindowsStory {
         assertThat(check("member --user=vera" + domain, "a guess", 8)).contains("the KDC reports", "(24)");
         assertThat(check("member --output=json --user=vera" + domain, password, 8))
                 .contains("unlock or enable the account");
+
+        usher("host trust member --certificate=" + "0".repeat(64), 0);
+        assertThat(check("member --user=CORP\\vera", "a guess", 8)).contains("not the trusted one");
     }
 
     private String check(String words, String password, int expectedExit) {

@@ -44,6 +44,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Pools have an idle timeout. */
     public static final FeatureLevel IDLE_TIMEOUT = new FeatureLevel(5);
 
+    /** The recorded identities of agentless hosts. */
+    public static final FeatureLevel HOST_IDENTITY = new FeatureLevel(5);
+
     /** One address for all gateways. */
     public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
 

@@ -12,11 +12,13 @@ public enum HealthCause {
     /** A gateway cannot connect to the host. */
     UNREACHABLE,
     /** Several users in a row got no desktop. */
-    LOGONS_FAILING;
+    LOGONS_FAILING,
+    /** An agentless host presents an identity that is not trusted. */
+    UNTRUSTED_IDENTITY;
 
     /** Whether no logon can succeed, so that the host is useless even as a last resort. */
     public boolean isConclusive() {
-        return this == RDP_SERVER_DOWN || this == SESSION_MANAGER_DOWN;
+        return this == RDP_SERVER_DOWN || this == SESSION_MANAGER_DOWN || this == UNTRUSTED_IDENTITY;
     }
 
     /** Whether it follows from failed logons. No check shows when such a problem is over, so it expires. */

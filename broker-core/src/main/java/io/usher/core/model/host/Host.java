@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param closedFrom logon control before a schedule closed it; empty where none has, or an administrator has changed it
  *     since
  * @param power present exactly if it has a machine
+ * @param trust the identity of an agentless host, once one was recorded
  */
 public record Host(
         HostId id,
@@ -28,7 +29,8 @@ public record Host(
         HostStatus status,
         LogPosition changed,
         @AddedLater(level = 3) Optional<LogonControl> closedFrom,
-        @AddedLater(level = 4) Optional<HostPower> power) {
+        @AddedLater(level = 4) Optional<HostPower> power,
+        @AddedLater(level = 5) Optional<HostTrust> trust) {
 
     public Host {
         if (power.isPresent() != settings.machine().isPresent()) {
@@ -44,7 +46,7 @@ public record Host(
             Registration registration,
             HostStatus status,
             LogPosition changed) {
-        this(id, pool, settings, registration, status, changed, Optional.empty(), Optional.empty());
+        this(id, pool, settings, registration, status, changed, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The host with other settings. A logon control set by an administrator has precedence over that of a schedule. */
@@ -52,18 +54,21 @@ public record Host(
         Optional<LogonControl> before =
                 newSettings.logonControl() == settings.logonControl() ? closedFrom : Optional.empty();
         Optional<HostPower> kept = newSettings.machine().equals(settings.machine()) ? power : Optional.empty();
-        return new Host(id, pool, newSettings, registration, status, position, before, kept);
+        Optional<HostTrust> identity =
+                trust.filter(known -> newSettings.agentlessAddress().isPresent());
+        return new Host(id, pool, newSettings, registration, status, position, before, kept, identity);
     }
 
     /** The host closed by a schedule, which will restore its logon control. */
     public Host closed(LogonControl control, LogPosition position) {
         Optional<LogonControl> before = closedFrom.or(() -> Optional.of(settings.logonControl()));
-        return new Host(id, pool, settings.withLogonControl(control), registration, status, position, before, power);
+        return new Host(
+                id, pool, settings.withLogonControl(control), registration, status, position, before, power, trust);
     }
 
     /** The same settings, confirmed by an administrator. */
     public Host decidedByHand(LogPosition position) {
-        return new Host(id, pool, settings, registration, status, position, Optional.empty(), power);
+        return new Host(id, pool, settings, registration, status, position, Optional.empty(), power, trust);
     }
 
     /** The host after a restart of its agent. */
@@ -73,31 +78,31 @@ public record Host(
         }
         Optional<LogonControl> before =
                 closedFrom.map(control -> control == LogonControl.DRAIN_UNTIL_RESTART ? LogonControl.ENABLED : control);
-        return new Host(id, pool, settings, registration, status, changed, before, power);
+        return new Host(id, pool, settings, registration, status, changed, before, power, trust);
     }
 
     /** The host with another incarnation of its agent, or at another address. */
     public Host with(Registration newRegistration, HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom, power);
+        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom, power, trust);
     }
 
     public Host withStatus(HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, registration, newStatus, position, closedFrom, power);
+        return new Host(id, pool, settings, registration, newStatus, position, closedFrom, power, trust);
     }
 
     /** Reports of the host do not change its etag. */
     public Host withStatus(HostStatus newStatus) {
-        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom, power);
+        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom, power, trust);
     }
 
     /** The host after an inventory or a redemption with this epoch. */
     public Host withEpoch(long epoch) {
-        return new Host(id, pool, settings, registration, status.withEpoch(epoch), changed, closedFrom, power);
+        return new Host(id, pool, settings, registration, status.withEpoch(epoch), changed, closedFrom, power, trust);
     }
 
     /** Failed logons do not change the etag. */
     public Host with(LogonFailures failures) {
-        return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom, power);
+        return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom, power, trust);
     }
 
     /** Health does not change the etag. */
@@ -107,7 +112,12 @@ public record Host(
 
     /** Power does not change the etag. */
     public Host with(HostPower newPower) {
-        return new Host(id, pool, settings, registration, status, changed, closedFrom, Optional.of(newPower));
+        return new Host(id, pool, settings, registration, status, changed, closedFrom, Optional.of(newPower), trust);
+    }
+
+    /** Its identity does not change the etag. */
+    public Host with(HostTrust newTrust) {
+        return new Host(id, pool, settings, registration, status, changed, closedFrom, power, Optional.of(newTrust));
     }
 
     /** The host with a session: its machine is neither clean nor idle. */

@@ -1,5 +1,6 @@
 package io.usher.core.model.security;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Range;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  * @param signInIdleTimeout how long a sign-in lasts without use, 5 minutes to 30 days; zero for no limit
  * @param accessRecordRetentionDays how long the access record is kept, 1 to 3,660 days
  * @param portalUrl where links to the console lead; empty for port 443 of a broker
+ * @param verifyAgentlessHosts whether agentless hosts must present their recorded identity
  */
 public record SecuritySettings(
         boolean strict,
@@ -23,7 +25,8 @@ public record SecuritySettings(
         Duration signInIdleTimeout,
         int accessRecordRetentionDays,
         String portalUrl,
-        SecondFactorPolicy secondFactor) {
+        SecondFactorPolicy secondFactor,
+        @AddedLater(level = 5) boolean verifyAgentlessHosts) {
 
     private static final Pattern PORTAL_URL =
             Pattern.compile("(https://(([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?)?");
@@ -37,6 +40,26 @@ public record SecuritySettings(
         requireIdleTimeout(signInIdleTimeout);
         requireRetention(accessRecordRetentionDays);
         requirePortalUrl(portalUrl);
+    }
+
+    /** The settings that feature level 4 has. */
+    public SecuritySettings(
+            boolean strict,
+            boolean hostAccountRoles,
+            Duration signInLifetime,
+            Duration signInIdleTimeout,
+            int accessRecordRetentionDays,
+            String portalUrl,
+            SecondFactorPolicy secondFactor) {
+        this(
+                strict,
+                hostAccountRoles,
+                signInLifetime,
+                signInIdleTimeout,
+                accessRecordRetentionDays,
+                portalUrl,
+                secondFactor,
+                false);
     }
 
     /** Returns a valid lifetime of sign-ins, and throws for any other. */
@@ -76,7 +99,8 @@ public record SecuritySettings(
                 signInIdleTimeout,
                 accessRecordRetentionDays,
                 portalUrl,
-                secondFactor);
+                secondFactor,
+                verifyAgentlessHosts);
     }
 
     /** The same settings with another policy for second factors. */
@@ -88,6 +112,7 @@ public record SecuritySettings(
                 signInIdleTimeout,
                 accessRecordRetentionDays,
                 portalUrl,
-                policy);
+                policy,
+                verifyAgentlessHosts);
     }
 }

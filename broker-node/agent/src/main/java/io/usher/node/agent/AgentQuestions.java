@@ -11,6 +11,7 @@ import io.usher.proto.v1.ConnectResponse.Question;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Passes each question of a broker to the part of the agent that answers it.
@@ -19,15 +20,26 @@ import java.util.concurrent.CompletionStage;
  * @param applications reports the installed applications; empty for a host that does not
  * @param shadows shares screens with the help desk; empty for a host that does not
  * @param checks of its health; empty for a host that reports none
+ * @param onPortalLogon receives the sessions/{session} to which a portal is about to connect
  */
 public record AgentQuestions(
         Optional<LogonAnswers> logons,
         Optional<ApplicationAnswers> applications,
         Optional<Shadows> shadows,
-        Optional<HostChecks> checks) {
+        Optional<HostChecks> checks,
+        Consumer<String> onPortalLogon) {
 
     /** For a simulated host. */
     public static final AgentQuestions NONE = new AgentQuestions(Optional.empty(), Optional.empty());
+
+    /** For a host that treats portals like other clients. */
+    public AgentQuestions(
+            Optional<LogonAnswers> logons,
+            Optional<ApplicationAnswers> applications,
+            Optional<Shadows> shadows,
+            Optional<HostChecks> checks) {
+        this(logons, applications, shadows, checks, session -> {});
+    }
 
     /** For a host that shares no screens and checks nothing. */
     public AgentQuestions(Optional<LogonAnswers> logons, Optional<ApplicationAnswers> applications) {
@@ -48,6 +60,7 @@ public record AgentQuestions(
     /** Called by the agent's loop, and does not block it. */
     CompletionStage<Answer> answer(Question question, Presence presence) {
         if (question.hasPrepareLogon()) {
+            onPortalLogon.accept(question.getPrepareLogon().getSession());
             presence.expectPortalLogon(question.getPrepareLogon().getSession());
         }
         Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {

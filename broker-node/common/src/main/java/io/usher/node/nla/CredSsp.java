@@ -40,6 +40,10 @@ public final class CredSsp {
         return description;
     }
 
+    boolean isKerberos() {
+        return mechanism instanceof Kerberos;
+    }
+
     /** Returns the first message. */
     public ByteString start() {
         return message(mechanism.firstToken(), EMPTY, EMPTY);

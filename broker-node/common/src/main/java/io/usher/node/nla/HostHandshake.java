@@ -78,9 +78,14 @@ public final class HostHandshake {
 
     /** Starts TLS and accepts any certificate. Each connection has its own context, so no session is resumed. */
     public static SSLSocket startTls(Socket socket, String host) throws IOException {
+        return startTls(socket, host, anyCertificate());
+    }
+
+    /** Starts TLS, and fails unless the trust manager accepts the certificate. */
+    public static SSLSocket startTls(Socket socket, String host, TrustManager trust) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {anyCertificate()}, null);
+            context.init(null, new TrustManager[] {trust}, null);
             SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
             tls.startHandshake();
             return tls;

@@ -15,6 +15,14 @@ public final class NlaClient {
         this.kerberos = new KerberosClient(domain);
     }
 
+    /**
+     * Whether the exchange, once it has succeeded, proves the host's name. NTLM proves none, and a user's name can lead
+     * to the KDC of any other realm than the configured one.
+     */
+    public boolean provesHost(CredSsp exchange, WindowsAccount account) {
+        return exchange.isKerberos() && domain.realm(account).equals(Optional.of(domain.realm()));
+    }
+
     /** Returns the account of DOMAIN\name, name@domain or a plain name. */
     public WindowsAccount account(String user) {
         return domain.account(user);

@@ -174,7 +174,9 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
     }
 
     private static AgentlessHost agentless(io.usher.core.model.host.Host host, BrokerView view) {
-        AgentlessHost.Builder builder = AgentlessHost.newBuilder().setHost(HostMapping.toProto(host));
+        AgentlessHost.Builder builder = AgentlessHost.newBuilder()
+                .setHost(HostMapping.toProto(host))
+                .setVerifyIdentity(view.securitySettings().verifyAgentlessHosts());
         view.sessionsOn(host.id())
                 .forEach(session -> session.status()
                         .hostKey()

@@ -40,6 +40,7 @@ import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.feed.EventFeed;
@@ -156,6 +157,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(SampleAuthority.sharedAddress(calls))
                 .addService(new HostGrpc(calls, watches))
                 .addService(new SessionGrpc(calls, tickets(), watches))
+                .addService(new HostIdentityGrpc(calls))
                 .addService(new HostHealthGrpc(calls, () -> List.of(new LocalAgents(calls, notices))))
                 .addService(new QueueGrpc(calls, waiting))
                 .addService(new ActionGrpc(calls))

@@ -92,6 +92,7 @@ class ValidateOnlyTest {
             Map.entry("CheckPassword", "it changes nothing in the site"),
             Map.entry("EndOwnSession", "it changes no setting; staff try it with RequestActions"),
             Map.entry("CheckHost", "it changes nothing"),
+            Map.entry("ReportHostIdentity", "it reports what is so"),
             Map.entry("ReportLogon", "it reports what has happened already"),
             Map.entry("StartShadow", "it changes nothing, and is only put on record"),
             Map.entry("PrepareLogon", "it changes nothing, and is only put on record"));
@@ -173,6 +174,7 @@ class ValidateOnlyTest {
         change("RemoveSharedAddress", "");
         change("RemoveGateway", "name: 'gateways/gw1'");
         change("AddHost", "host_id: 'win7' host { pool: 'pools/office' agentless_address: 'win7:3389' }");
+        change("TrustHost", "name: 'hosts/win7' identity { nla: true }");
         change("CreatePool", "pool_id: 'spare'");
         change("MoveHost", "name: 'hosts/win7' pool: 'pools/spare'");
         changePower();

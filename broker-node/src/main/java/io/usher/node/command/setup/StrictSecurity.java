@@ -38,7 +38,9 @@ record StrictSecurity(LocalBroker site) implements SetupStep {
             var unused = broker.call(
                     SiteServiceGrpc.getUpdateSecuritySettingsMethod(),
                     UpdateSecuritySettingsRequest.newBuilder()
-                            .setSecuritySettings(SecuritySettings.newBuilder().setStrict(true))
+                            .setSecuritySettings(SecuritySettings.newBuilder()
+                                    .setStrict(true)
+                                    .setVerifyAgentlessHosts(true))
                             .build());
         }
     }

@@ -10,6 +10,7 @@ import io.usher.node.nla.WindowsAccount;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.Sockets;
+import io.usher.proto.v1.HostIdentity;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,8 +28,10 @@ import javax.net.ssl.SSLSocket;
 final class HostCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String TRUST_ADVICE = "if the change is genuine, accept it with 'usher host trust'";
 
     private final Address address;
+    private final Optional<HostIdentity> trusted;
     private final Optional<User> user;
     private final List<Finding> findings = new ArrayList<>();
 
@@ -66,7 +69,8 @@ final class HostCheck {
         }
     }
 
-    HostCheck(Address address, Optional<User> user) {
+    HostCheck(Address address, Optional<HostIdentity> trusted, Optional<User> user) {
+        this.trusted = trusted;
         this.address = address;
         this.user = user;
     }
@@ -105,10 +109,17 @@ final class HostCheck {
         passed("the host chose " + security);
         SSLSocket tls = HostHandshake.startTls(socket, address.host());
         Certificate certificate = tls.getSession().getPeerCertificates()[0];
-        passed(tls.getSession().getProtocol() + ", certificate SHA-256 "
-                + Hashing.sha256().hashBytes(certificate.getEncoded()));
+        String sha256 = Hashing.sha256().hashBytes(certificate.getEncoded()).toString();
+        String shown = tls.getSession().getProtocol() + ", certificate SHA-256 " + sha256;
+        if (!trusted.map(HostIdentity::getCertificateSha256).orElse(sha256).equals(sha256)) {
+            failed(shown + ", which is not the trusted one", TRUST_ADVICE);
+            return;
+        }
+        passed(shown);
         if (security == HostHandshake.Security.NLA) {
             authenticate(tls, certificate);
+        } else if (trusted.filter(HostIdentity::getNla).isPresent()) {
+            failed("the host no longer uses NLA", TRUST_ADVICE);
         } else if (user.isPresent()) {
             failed("the host does not use NLA, so it checks no password before a logon", "leave out --user");
         } else {

@@ -16,6 +16,7 @@ import io.usher.node.config.Address;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.proto.v1.CheckHostRequest;
 import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostCheckResult.Step;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
@@ -76,14 +77,15 @@ final class HostCheckCommand extends ReadCommand {
                 .setName(name)
                 .setConsistency(consistency())
                 .build();
-        String address = broker.call(HostServiceGrpc.getGetHostMethod(), request)
-                .getHost()
-                .getAgentlessAddress();
+        Host host = broker.call(HostServiceGrpc.getGetHostMethod(), request).getHost();
+        String address = host.getAgentlessAddress();
         if (address.isEmpty()) {
             return checkByAgent(broker, printer);
         }
         List<Finding> findings = new HostCheck(
-                        Address.parse(address), user.map(typed -> new HostCheck.User(typed, password(typed), windows)))
+                        Address.parse(address),
+                        Optional.of(host.getTrust().getTrusted()).filter(identity -> host.hasTrust()),
+                        user.map(typed -> new HostCheck.User(typed, password(typed), windows)))
                 .run();
         print(findings.stream().map(HostCheckCommand::step).toList(), printer);
         Finding last = findings.get(findings.size() - 1);

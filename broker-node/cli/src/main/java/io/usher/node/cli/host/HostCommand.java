@@ -53,6 +53,7 @@ import picocli.CommandLine.Parameters;
             HostCommand.Get.class,
             HostCommand.Describe.class,
             HostCheckCommand.class,
+            HostTrustCommand.class,
             HostCommand.Update.class,
             HostCommand.Drain.class,
             HostCommand.Enable.class,
@@ -68,6 +69,10 @@ public final class HostCommand extends CommandGroup {
 
     private static void printHints(Host host, Printer printer) {
         HealthText.printProblems(List.of(host), printer);
+        if (host.hasTrust() && printer.isForPeople()) {
+            printer.line("");
+            HostTrustCommand.describe(host.getTrust()).forEach(printer::line);
+        }
         HostTable.helperHint(host).filter(hint -> printer.isForPeople()).ifPresent(hint -> {
             printer.line("");
             printer.line(hint);

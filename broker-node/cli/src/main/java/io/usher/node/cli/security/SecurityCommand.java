@@ -39,6 +39,7 @@ public final class SecurityCommand extends CommandGroup {
             List.of(
                     Column.of("STRICT", settings -> yesOrNo(settings.getStrict())),
                     Column.of("HOST-ACCOUNT-ROLES", settings -> yesOrNo(settings.getHostAccountRoles())),
+                    Column.of("VERIFY-AGENTLESS", settings -> yesOrNo(settings.getVerifyAgentlessHosts())),
                     Column.of("SIGN-IN-LIFETIME", settings -> Wording.span(settings.getSignInLifetime())),
                     Column.of("IDLE-TIMEOUT", settings -> Wording.timeout(true, settings.getSignInIdleTimeout())),
                     Column.of("RECORD-DAYS", settings -> Integer.toString(settings.getAccessRecordRetentionDays())),
@@ -92,6 +93,12 @@ public final class SecurityCommand extends CommandGroup {
         private Optional<Boolean> hostAccountRoles = Optional.empty();
 
         @Option(
+                names = "--verify-agentless-hosts",
+                negatable = true,
+                description = "Record the certificates of agentless hosts, and refuse unproven changes.")
+        private Optional<Boolean> verifyAgentlessHosts = Optional.empty();
+
+        @Option(
                 names = "--sign-in-lifetime",
                 paramLabel = "DURATION",
                 converter = ConnectionOptions.DurationConverter.class,
@@ -130,6 +137,7 @@ public final class SecurityCommand extends CommandGroup {
             Fields fields = new Fields()
                     .set("strict", strict, settings::setStrict)
                     .set("host_account_roles", hostAccountRoles, settings::setHostAccountRoles)
+                    .set("verify_agentless_hosts", verifyAgentlessHosts, settings::setVerifyAgentlessHosts)
                     .set("sign_in_lifetime", lifetime.map(Update::proto), settings::setSignInLifetime)
                     .set("sign_in_idle_timeout", idleTimeout.map(Update::proto), settings::setSignInIdleTimeout)
                     .set("access_record_retention_days", retention, settings::setAccessRecordRetentionDays)

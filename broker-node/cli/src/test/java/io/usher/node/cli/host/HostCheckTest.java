@@ -57,7 +57,7 @@ class HostCheckTest {
     }
 
     private static List<Finding> check(ServerSocket server) {
-        return new HostCheck(new Address("127.0.0.1", server.getLocalPort()), Optional.empty()).run();
+        return new HostCheck(new Address("127.0.0.1", server.getLocalPort()), Optional.empty(), Optional.empty()).run();
     }
 
     private static void assertFailure(List<Finding> findings, Step step, String detail) {

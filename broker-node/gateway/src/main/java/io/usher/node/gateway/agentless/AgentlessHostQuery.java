@@ -42,6 +42,7 @@ record AgentlessHostQuery(SiteClient brokers) {
                 host.getAgentlessAddress(),
                 Optional.of(host.getEndpoint()).filter(endpoint -> host.getState() == Host.State.STATE_UP),
                 listed.getSessionsList().stream()
-                        .collect(Collectors.toMap(KnownSession::getHostKey, KnownSession::getUser)));
+                        .collect(Collectors.toMap(KnownSession::getHostKey, KnownSession::getUser)),
+                Optional.of(host.getTrust()).filter(trust -> listed.getVerifyIdentity()));
     }
 }

@@ -57,6 +57,7 @@ public final class AgentlessHosts implements AutoCloseable {
     private final AgentlessHostQuery query;
     private final SiteClient brokers;
     private final PeerGateways peers;
+    private final IdentityProbe identities;
     private final Set<HostId> probing = new HashSet<>();
     private boolean isListing;
     private final RdpListener listener;
@@ -85,6 +86,7 @@ public final class AgentlessHosts implements AutoCloseable {
         this.settings = settings;
         this.query = new AgentlessHostQuery(brokers);
         this.brokers = brokers;
+        this.identities = new IdentityProbe(settings.place().ca());
         this.peers = new PeerGateways(brokers, settings.place().advertise().toString(), TAKEOVER_TIMEOUT);
         Address listen = settings.place().listen();
         ListenerSettings.Limits limits = ListenerSettings.Limits.DEFAULT;
@@ -176,6 +178,9 @@ public final class AgentlessHosts implements AutoCloseable {
         });
         for (ListedHost host : free) {
             ProxiedHost proxied = served.get(ProxiedHost.fingerprint(host));
+            if (proxied != null) {
+                proxied.updateTrust(host);
+            }
             if (proxied == null && probing.add(host.id())) {
                 var unused = ProxiedHost.answers(host).thenAcceptAsync(answers -> takeOn(host, answers), timer);
             } else if (proxied != null && peers.isAtPeer(host)) {
@@ -193,6 +198,7 @@ public final class AgentlessHosts implements AutoCloseable {
         try {
             ProxiedHost begun = new ProxiedHost(
                     host,
+                    new IdentityCheck(host, identities, brokers, clock),
                     new ProxiedHost.CommandEnvironment(
                             settings.place().advertise().toString(),
                             settings.place().agentCheckPort(),

@@ -2,6 +2,7 @@ package io.usher.node.gateway.agentless;
 
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
+import io.usher.proto.v1.HostTrust;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,9 +12,15 @@ import java.util.Optional;
  * @param address where it serves RDP, host:port
  * @param speaker where the gateway that proxies it accepts users, host:port; empty if none does
  * @param sessions users of its sessions, by the names that gateways gave the sessions
+ * @param trust its recorded identity, without fields if there is none yet; empty if the site does not verify hosts
  */
 public record ListedHost(
-        HostId id, PoolId pool, String address, Optional<String> speaker, Map<String, String> sessions) {
+        HostId id,
+        PoolId pool,
+        String address,
+        Optional<String> speaker,
+        Map<String, String> sessions,
+        Optional<HostTrust> trust) {
     public ListedHost {
         sessions = Map.copyOf(sessions);
     }

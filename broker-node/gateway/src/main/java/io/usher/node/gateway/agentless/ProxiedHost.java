@@ -1,5 +1,6 @@
 package io.usher.node.gateway.agentless;
 
+import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.AgentQuestions;
@@ -24,11 +25,14 @@ import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.HealthProblem;
+import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,12 +59,22 @@ final class ProxiedHost implements AutoCloseable {
 
     private static final int UNHEALTHY_SILENCES = 2;
 
+    /** A portal connects as soon as it has prepared a logon. */
+    private static final Duration PORTAL_DELAY = Duration.ofSeconds(15);
+
     private final ListedHost listed;
     private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
     private final Optional<AgentCheck> agentCheck;
     private final Agent agent;
     private final HostRouter router;
     private final AtomicInteger silences = new AtomicInteger();
+    private final IdentityCheck identity;
+
+    /** The sessions/{session} whose next client is a portal. Unlike an RDP client, it can be held to Kerberos. */
+    private final Set<String> portalLogons = Collections.newSetFromMap(CacheBuilder.newBuilder()
+            .expireAfterWrite(PORTAL_DELAY)
+            .<String, Boolean>build()
+            .asMap());
 
     /**
      * What all proxied hosts share.
@@ -81,7 +95,9 @@ final class ProxiedHost implements AutoCloseable {
     }
 
     /** Starts from the sessions that the brokers know, so that users can reconnect to them. */
-    ProxiedHost(ListedHost listed, CommandEnvironment surroundings) {
+    ProxiedHost(ListedHost listed, IdentityCheck identity, CommandEnvironment surroundings) {
+        this.identity = identity;
+        identity.update(listed.trust());
         this.listed = listed;
         adoptSessions(listed);
         AgentSettings settings = new AgentSettings(
@@ -105,7 +121,8 @@ final class ProxiedHost implements AutoCloseable {
                                 Optional.of(logons),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(checks(surroundings.clock())))),
+                                Optional.of(checks(surroundings.clock())),
+                                portalLogons::add)),
                 surroundings.threads());
         this.router = new HostRouter(unresolved(listed), new Entrance(), TIMEOUT);
     }
@@ -120,7 +137,7 @@ final class ProxiedHost implements AutoCloseable {
                 TIMEOUT,
                 silent,
                 () -> silences.get() < UNHEALTHY_SILENCES ? CheckResult.passed("responds") : silent);
-        return new HostChecks(new HealthMonitor(List.of(check), clock), List::of);
+        return new HostChecks(new HealthMonitor(List.of(check, identity.healthCheck()), clock), List::of);
     }
 
     /** Returns the name of the host in tickets. */
@@ -141,6 +158,10 @@ final class ProxiedHost implements AutoCloseable {
 
     void adoptSessions(ListedHost latest) {
         latest.sessions().forEach((key, user) -> sessions.adopt(key, new UserName(user)));
+    }
+
+    void updateTrust(ListedHost latest) {
+        identity.update(latest.trust());
     }
 
     void start(String firstBroker) {
@@ -187,15 +208,26 @@ final class ProxiedHost implements AutoCloseable {
 
         @Override
         public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
-            return agent.clients().admit(token, client.getAddress()).thenApply(this::admission);
+            return agent.clients().admit(token, client.getAddress()).thenCompose(this::verified);
         }
 
-        private Admission admission(Entry entry) {
+        private CompletionStage<Admission> verified(Entry entry) {
             if (!(entry instanceof Entry.Granted granted)) {
-                return new Admission.Refused(((Entry.Denied) entry).reason());
+                return CompletableFuture.completedFuture(new Admission.Refused(((Entry.Denied) entry).reason()));
             }
-            Follower follower = new Follower(granted);
+            return identity.verify().thenApply(verdict -> admission(granted, verdict));
+        }
+
+        private Admission admission(Entry.Granted granted, Verdict verdict) {
+            boolean isPortal = portalLogons.remove("sessions/" + granted.session());
+            boolean isTrusted = verdict == Verdict.VERDICT_TRUSTED;
+            Follower follower = new Follower(granted, isTrusted);
             agent.clients().connected(granted.session()).thenRun(follower::closeUnlessAnswered);
+            if (!isTrusted && !(isPortal && verdict == Verdict.VERDICT_KERBEROS_ONLY)) {
+                // As with a host that does not answer, a new session ends, so that its user can go elsewhere.
+                follower.left(false);
+                return new Admission.Refused("host_certificate");
+            }
             return new Admission.Admitted(granted.session().toString(), follower);
         }
 
@@ -207,10 +239,13 @@ final class ProxiedHost implements AutoCloseable {
 
     private final class Follower implements ConnectionListener {
         private final Entry.Granted entry;
+        private final boolean isTrusted;
+        private volatile boolean hasArrived;
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private volatile Optional<ProxiedSessions.Connection> connection = Optional.empty();
 
-        Follower(Entry.Granted entry) {
+        Follower(Entry.Granted entry, boolean isTrusted) {
+            this.isTrusted = isTrusted;
             this.entry = entry;
         }
 
@@ -229,14 +264,25 @@ final class ProxiedHost implements AutoCloseable {
         /** A session that began any earlier would tie its user to a host that does not work. */
         @Override
         public void answered() {
+            if (isTrusted) {
+                arrive();
+            }
+        }
+
+        private void arrive() {
+            hasArrived = true;
             // Without an answer of the brokers the agent does not know the user.
             connection = entry.user().map(user -> sessions.arrived(new UserName(user)));
             connection.ifPresent(known -> known.end().thenAccept(end::complete));
             agent.look();
         }
 
+        /** A host with a new certificate gets this far only if Kerberos has proved it. */
         @Override
         public void showsScreen() {
+            if (!hasArrived) {
+                arrive();
+            }
             agent.clients().showsScreen(entry);
         }
 
@@ -248,7 +294,10 @@ final class ProxiedHost implements AutoCloseable {
         @Override
         public void left(boolean wasAnswered) {
             connection.ifPresent(sessions::left);
-            agent.clients().left(entry, wasAnswered);
+            if (!isTrusted && !hasArrived) {
+                foundNobody();
+            }
+            agent.clients().left(entry, hasArrived);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.usher.core.model.AddressRange;
 import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
 import io.usher.node.telemetry.LogThreshold;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,8 +58,9 @@ public record GatewayConfig(
      * @param listen where the gateway listens
      * @param advertise where clients and other gateways reach it
      * @param agentCheckPort where hosts report their load; empty if they are not asked
+     * @param ca file of the CAs that issue certificates to the hosts
      */
-    public record Agentless(Address listen, Address advertise, Optional<Integer> agentCheckPort) {}
+    public record Agentless(Address listen, Address advertise, Optional<Integer> agentCheckPort, Optional<Path> ca) {}
 
     /**
      * How a gateway treats the user names that clients send.

@@ -173,7 +173,8 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                                 listen,
                                 settings.find(GatewayOptions.HOSTS_ADVERTISE).orElse(listen),
                                 settings.find(GatewayOptions.HOSTS_AGENT_CHECK_PORT)
-                                        .map(Math::toIntExact))),
+                                        .map(Math::toIntExact),
+                                settings.find(GatewayOptions.HOSTS_CA))),
                 settings.find(GatewayOptions.MONITORING_LISTEN),
                 settings.get(GatewayOptions.LOG_LEVEL));
     }

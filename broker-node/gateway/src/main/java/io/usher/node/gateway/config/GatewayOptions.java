@@ -7,6 +7,7 @@ import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.telemetry.LogThreshold;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,6 +90,13 @@ final class GatewayOptions {
             "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",
             "host that does not answer there, only its sessions count.");
 
+    static final Option<Path> HOSTS_CA = Option.optional(
+            "agentless-hosts.ca",
+            OptionTypes.FILE,
+            "/etc/usher/corp-ca.crt",
+            "CA certificates (PEM). A new certificate that one of them has issued for the name of an",
+            "agentless host needs no 'usher host trust'. Counts only on a gateway with the role portal.");
+
     static final Option<Address> MONITORING_LISTEN = Option.optional(
             "monitoring.listen",
             OptionTypes.ADDRESS,
@@ -120,6 +128,7 @@ final class GatewayOptions {
                             HOSTS_LISTEN,
                             HOSTS_ADVERTISE,
                             HOSTS_AGENT_CHECK_PORT,
+                            HOSTS_CA,
                             MONITORING_LISTEN,
                             LOG_LEVEL))
             .flatMap(List::stream)

@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import com.google.common.hash.HashCode;
 import com.google.common.primitives.Ints;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status;
@@ -15,6 +14,7 @@ import io.usher.node.gateway.portal.rdp.DeadServerInterceptor;
 import io.usher.node.gateway.portal.rdp.DesktopRelay;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostConnector;
+import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.wire.SignInToken;
@@ -159,7 +159,7 @@ record DesktopRoute(
             return new Destination(
                     launch.endpoints().stream().map(Address::parse).toList(),
                     launch.ticket(),
-                    HashCode.fromBytes(host.getCertificateSha256().toByteArray()),
+                    HostVerifier.of(host, route.brokers()),
                     new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard),
                     launch.terms().blocked(),
                     // Only PAM knows one-time passwords.

@@ -75,6 +75,7 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
                     CAUSE_RDP_SERVER_UNRESPONSIVE,
                     CAUSE_SESSION_MANAGER_DOWN,
                     CAUSE_SESSION_MANAGER_UNRESPONSIVE -> "host_service_down";
+            case CAUSE_UNTRUSTED_IDENTITY -> "host_certificate";
             case CAUSE_DISK -> "host_disk";
             case CAUSE_UNREACHABLE -> "host_unreachable";
             case CAUSE_PROGRAM, CAUSE_LOGONS_FAILING, UNRECOGNIZED -> "host_unhealthy";

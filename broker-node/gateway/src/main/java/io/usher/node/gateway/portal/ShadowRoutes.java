@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal;
 
-import com.google.common.hash.HashCode;
 import io.usher.client.ChannelSettings;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
@@ -9,6 +8,7 @@ import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.portal.rdp.Destination;
+import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.ShadowServiceGrpc;
@@ -85,7 +85,7 @@ record ShadowRoutes(SiteClient brokers, SignInCookies cookies) {
                                 .map(endpoint -> Address.parse((String) endpoint))
                                 .toList(),
                         way.getString("ticket"),
-                        HashCode.fromBytes(way.getBinary("certificate")),
+                        HostVerifier.pinned(way.getBinary("certificate")),
                         NO_LOGON,
                         BLOCKED,
                         Optional.empty()));

@@ -13,6 +13,7 @@ import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.FreePorts;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.LogonOutcome;
+import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import io.usher.proto.v1.ReportLogonRequest;
 import io.usher.proto.v1.Session;
 import io.vertx.core.json.JsonObject;
@@ -182,12 +183,12 @@ class DesktopSocketTest {
                 .containsExactly(LogonOutcome.LOGON_OUTCOME_UNREACHABLE);
     }
 
-    @Test
-    void aHostWithAnotherCertificateGetsNoByte() throws Exception {
-        portal.site.certificate.set(new byte[32]);
+    @ParameterizedTest
+    @CsvSource({"UNSPECIFIED, false", "UNTRUSTED, true", "KERBEROS_ONLY, true", "KERBEROS_ONLY, false"})
+    void anUnverifiedHostGetsNeitherPasswordNorNtlm(String verdict, boolean nla) throws Exception {
+        portal.site.distrust(Verdict.valueOf("VERDICT_" + verdict));
         Tab tab = launch();
-
-        try (SSLSocket host = secured(door(CONFIRM))) {
+        try (SSLSocket host = secured(door(nla ? NLA : CONFIRM))) {
             assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_certificate");
             assertThat(host.getInputStream().read()).isEqualTo(-1);
         }

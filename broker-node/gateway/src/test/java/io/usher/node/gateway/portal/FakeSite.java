@@ -30,12 +30,15 @@ import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
 import io.usher.proto.v1.HostHealthServiceGrpc;
+import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.ListSessionsResponse;
 import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.QueueEntry;
+import io.usher.proto.v1.ReportHostIdentityResponse;
+import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import io.usher.proto.v1.ReportLogonRequest;
 import io.usher.proto.v1.ReportLogonResponse;
 import io.usher.proto.v1.Resource;
@@ -122,6 +125,7 @@ final class FakeSite implements AutoCloseable {
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
 
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
+    private final AtomicReference<Verdict> identity = new AtomicReference<>(Verdict.VERDICT_TRUSTED);
     private final Server server;
 
     FakeSite(String host) throws IOException {
@@ -145,7 +149,22 @@ final class FakeSite implements AutoCloseable {
         server = builder.build().start();
     }
 
+    /** Makes the host an agentless one with this verdict; without a verdict, its agent reports another certificate. */
+    void distrust(Verdict answer) {
+        identity.set(answer);
+        if (answer == Verdict.VERDICT_UNSPECIFIED) {
+            certificate.set(new byte[32]);
+        } else {
+            prepared.set(logon -> logon.setHostToVerify("hosts/win1"));
+        }
+    }
+
     private void servePasswords() {
+        serve(
+                HostIdentityServiceGrpc.getReportHostIdentityMethod(),
+                request -> ReportHostIdentityResponse.newBuilder()
+                        .setVerdict(identity.get())
+                        .build());
         serve(LogonServiceGrpc.getCheckPasswordMethod(), request -> {
             if (areAgentsAway.get()) {
                 throw Status.FAILED_PRECONDITION.asRuntimeException();

@@ -25,18 +25,32 @@ public final class NewHostCheck {
      * under a further name. Gateways speak for hosts without an agent.
      */
     public static void require(BrokerView view, Caller caller, RegisterHost command) {
-        Optional<Host> registered = view.host(command.id());
-        boolean isAgentless = registered
-                .filter(host -> host.settings().agentlessAddress().isPresent())
-                .isPresent();
-        if (!isAgentless || !caller.hasAny(Set.of(Role.GATEWAY))) {
-            caller.requireHost(command.id());
-        }
-        if (registered.isPresent()) {
+        requireAgentOf(view, caller, command.id());
+        if (view.host(command.id()).isPresent()) {
             return;
         }
         for (String name : caller.identity().hosts()) {
             hostId(name).flatMap(view::host).ifPresent(known -> requireAlike(known, caller, command));
+        }
+    }
+
+    /** Throws {@link ApiException} unless the caller may act as the host's agent. */
+    public static void requireAgentOf(BrokerView view, Caller caller, HostId id) {
+        boolean isAgentless = view.host(id)
+                .flatMap(host -> host.settings().agentlessAddress())
+                .isPresent();
+        if (isAgentless && caller.hasAny(Set.of(Role.GATEWAY))) {
+            return;
+        }
+        caller.requireHost(id);
+        // Machines choose their own names when they join, so a matching name is not enough.
+        if (!caller.hasAny(Set.of(Role.AGENT))) {
+            throw Denial.of("acting for host " + id, Set.of(Role.AGENT), caller)
+                    .because("a gateway can act only for agentless hosts");
+        }
+        if (isAgentless && view.securitySettings().verifyAgentlessHosts()) {
+            throw Denial.of("acting for host " + id, Set.of(Role.GATEWAY), caller)
+                    .because("the host is agentless; remove it before it gets an agent");
         }
     }
 

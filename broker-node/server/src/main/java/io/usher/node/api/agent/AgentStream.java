@@ -12,6 +12,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.NewHostCheck;
 import io.usher.node.api.call.Call;
@@ -52,6 +53,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
 
     private static final Set<RefusalReason> MUST_REGISTER =
             EnumSet.of(RefusalReason.STALE_INCARNATION, RefusalReason.HOST_IS_LOST, RefusalReason.HOST_NOT_FOUND);
+    private static final Set<Role> AGENTS = Set.of(Role.AGENT);
     private static final Logger LOG = LoggerFactory.getLogger(AgentStream.class);
 
     /** The registration for which the stream was opened. */
@@ -203,7 +205,10 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             return CompletableFuture.completedFuture(null);
         }
         return switch (message.getMessageCase()) {
-            case PING -> ping(message.getPing(), life.get());
+            case PING ->
+                caller.hasAny(AGENTS)
+                        ? ping(message.getPing(), life.get())
+                        : pingOfGateway(message.getPing(), life.get());
             case REDEEM -> redeem(message.getRedeem(), life.get());
             case INVENTORY -> inventory(message.getInventory(), life.get());
             default ->
@@ -277,6 +282,16 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         return calls.open(TIMEOUT)
                 .read(Freshness.STALE, view -> AgentUpdates.since(answer, view))
                 .thenAccept(news -> news.value().forEach(this::send));
+    }
+
+    /** A gateway loses its lease once the host is no longer agentless. */
+    private CompletionStage<Void> pingOfGateway(ConnectRequest.Ping ping, Life speaker) {
+        return calls.open(TIMEOUT)
+                .read(Freshness.STALE, view -> {
+                    NewHostCheck.requireAgentOf(view, caller, speaker.host());
+                    return speaker;
+                })
+                .thenCompose(allowed -> ping(ping, speaker));
     }
 
     private CompletionStage<Void> ping(ConnectRequest.Ping ping, Life speaker) {

@@ -198,7 +198,7 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                                         session.host(),
                                         permit.question(session, request),
                                         call.deadline())
-                                .thenApply(answer -> prepared(session.host(), answer))
+                                .thenApply(answer -> permit.checked(prepared(session.host(), answer)))
                                 .thenCompose(logon -> withIdleTimeout(call, session.host(), logon))
                                 .thenCompose(logon -> permit.isRecorded()
                                         ? recorded(call, id, logon)

@@ -1,5 +1,6 @@
 package io.usher.node.api.agent;
 
+import com.google.protobuf.ByteString;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
@@ -12,21 +13,26 @@ import io.usher.core.model.session.SessionId;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.config.Address;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.PasswordSignIn;
 import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.PrepareLogonResponse;
 import java.util.Optional;
 
 /**
  * Decides what a portal may ask of a session's host.
  *
+ * @param verifiedHost the session's host, if it is agentless and the site verifies those
  * @param signIn the live sign-in that the portal has shown, if it has shown one
  * @param isFromSamePool whether a host in the pool of the session's host accepted the password of that sign-in
  * @param isRecorded whether the log of the site can record logons
  */
 record LogonPermit(
         Optional<Session> found,
+        Optional<Host> verifiedHost,
         Optional<SignIn> signIn,
         boolean isFromSamePool,
         NameForm names,
@@ -41,6 +47,10 @@ record LogonPermit(
                 .map(Host::pool);
         return new LogonPermit(
                 found,
+                found.map(Session::host)
+                        .filter(id -> view.securitySettings().verifyAgentlessHosts())
+                        .flatMap(view::host)
+                        .filter(host -> host.settings().agentlessAddress().isPresent()),
                 signIn,
                 vouching.isPresent() && vouching.equals(asked),
                 view.names(),
@@ -87,6 +97,27 @@ record LogonPermit(
             asked.setPassword(isTrusted ? "" : request.getPassword());
         }
         return question.setPrepareLogon(asked).build();
+    }
+
+    /**
+     * Returns the answer for the portal. Any gateway may answer for an agentless host, so whatever decides who gets the
+     * password comes from the site's own records.
+     */
+    PrepareLogonResponse checked(PrepareLogonResponse answer) {
+        if (verifiedHost.isEmpty()) {
+            return answer;
+        }
+        Host host = verifiedHost.get();
+        return PrepareLogonResponse.newBuilder()
+                .setAccount(found.orElseThrow().user().value())
+                .setHostName(Address.parse(host.settings().agentlessAddress().orElseThrow())
+                        .host())
+                .setHostToVerify(Names.of(host.id()))
+                // Portals of earlier releases check only this.
+                .setCertificateSha256(host.trust()
+                        .map(trust -> ByteString.fromHex(trust.trusted().certificate()))
+                        .orElse(answer.getCertificateSha256()))
+                .build();
     }
 
     /** Whether the sign-in shows who owns the account on the session's host. */

@@ -19,6 +19,7 @@ import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
+import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
@@ -189,6 +190,8 @@ public final class AccessTable {
         rows(HostServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ResetHost");
         rows(HostHealthServiceGrpc.SERVICE_NAME, OPERATORS, "CheckHost");
         rows(HostHealthServiceGrpc.SERVICE_NAME, USERS, "ReportLogon");
+        rows(HostIdentityServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "TrustHost");
+        rows(HostIdentityServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "ReportHostIdentity");
         rows(AgentServiceGrpc.SERVICE_NAME, roles(Role.AGENT, Role.GATEWAY), "Connect");
         rows(BindingServiceGrpc.SERVICE_NAME, READERS, "GetBinding", "ListBindings");
         rows(BindingServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateBinding", "DeleteBinding");

@@ -5,9 +5,12 @@ import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.HostChange;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.HostState;
+import io.usher.core.model.host.HostTrust;
+import io.usher.core.model.host.IdentityProof;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.host.LogonFailures;
@@ -22,6 +25,7 @@ import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ControlHostLogonsRequest;
 import io.usher.proto.v1.HostEvent;
+import io.usher.proto.v1.HostTrust.Proof;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,6 +42,9 @@ public final class HostMapping {
 
     private static final EnumMapping<HostChange, HostEvent.Change> CHANGES =
             EnumMapping.of(HostChange.class, HostEvent.Change.class, "CHANGE_", Set.of(HostChange.HEARD));
+
+    private static final EnumMapping<IdentityProof, Proof> PROOFS =
+            EnumMapping.of(IdentityProof.class, Proof.class, "PROOF_");
 
     private HostMapping() {}
 
@@ -146,6 +153,7 @@ public final class HostMapping {
         }
         host.settings().agentlessAddress().ifPresent(builder::setAgentlessAddress);
         host.settings().machine().map(Machine::value).ifPresent(builder::setMachine);
+        host.trust().map(HostMapping::trust).ifPresent(builder::setTrust);
         host.power().map(PowerMapping::toProto).ifPresent(builder::setPower);
         policy.pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(policy.timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
@@ -154,12 +162,32 @@ public final class HostMapping {
                 .filter(health -> host.isReady())
                 .map(HealthMapping::toProto)
                 .ifPresent(builder::setHealth);
+        return withFailedLogons(builder, host);
+    }
+
+    private static io.usher.proto.v1.Host withFailedLogons(io.usher.proto.v1.Host.Builder builder, Host host) {
         builder.setFailedLogons(host.health().logons().failedUsers().size());
         LogonFailures failures = host.status().failures();
         if (failures.failedLogons() > 0) {
             builder.setFailedLogons(failures.failedLogons()).setFailuresExpireTime(Times.of(failures.forgotten()));
         }
         return builder.build();
+    }
+
+    private static io.usher.proto.v1.HostTrust trust(HostTrust trust) {
+        var message = io.usher.proto.v1.HostTrust.newBuilder()
+                .setTrusted(identity(trust.trusted()))
+                .setChanged(trust.presented().isPresent())
+                .setProof(PROOFS.toProto(trust.proof()));
+        trust.presented().map(HostMapping::identity).ifPresent(message::setPresented);
+        return message.build();
+    }
+
+    private static io.usher.proto.v1.HostIdentity identity(HostIdentity identity) {
+        return io.usher.proto.v1.HostIdentity.newBuilder()
+                .setCertificateSha256(identity.certificate())
+                .setNla(identity.nla())
+                .build();
     }
 
     /** Returns the host with the values that follow from its pool and its sessions. */

@@ -40,7 +40,8 @@ final class SecuritySettingsMapping {
                 idleTimeout.get(),
                 retention.get(),
                 portalUrl.get(),
-                secondFactor.get());
+                secondFactor.get(),
+                given.getVerifyAgentlessHosts());
     }
 
     static io.usher.proto.v1.SecuritySettings toProto(Site site) {
@@ -55,6 +56,7 @@ final class SecuritySettingsMapping {
                 .setSignInIdleTimeout(Times.of(settings.signInIdleTimeout()))
                 .setAccessRecordRetentionDays(settings.accessRecordRetentionDays())
                 .setPortalUrl(settings.portalUrl())
+                .setVerifyAgentlessHosts(settings.verifyAgentlessHosts())
                 .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.usher.node.replication.codec;
 
+import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.ReportLogon;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
@@ -12,6 +13,10 @@ import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonHistory;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIdentity;
+import io.usher.core.model.host.HostTrust;
+import io.usher.core.model.host.IdentityProof;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
 import java.time.Duration;
@@ -45,6 +50,14 @@ final class HealthSamples {
             LogonOutcome.SUCCEEDED,
             "gw1",
             Optional.of(Duration.ofMillis(900)));
+
+    static final HostTrust TRUST = new HostTrust(
+            new HostIdentity("a".repeat(64), true),
+            IdentityProof.KERBEROS,
+            Optional.of(new HostIdentity("b".repeat(64), true)));
+
+    static final RecordHostIdentity IDENTITY =
+            new RecordHostIdentity(new HostId("win1"), TRUST.trusted(), IdentityProof.CA);
 
     private HealthSamples() {}
 }

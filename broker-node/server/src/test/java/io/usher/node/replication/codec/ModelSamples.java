@@ -254,7 +254,8 @@ final class ModelSamples {
                     Optional.of(HealthSamples.HEALTH)),
             at(813, 5),
             Optional.of(LogonControl.DRAIN_UNTIL_RESTART),
-            Optional.empty());
+            Optional.empty(),
+            Optional.of(HealthSamples.TRUST));
 
     static final ActionOrder MESSAGE =
             new ActionOrder(ActionKind.MESSAGE, "Tonight", "We close at ten.", Duration.ofMillis(60_001));

@@ -68,6 +68,7 @@ final class SignInSamples {
             new CreateSignIn(SIGN_IN.tokenSha256(), SIGN_IN.claims()),
             new RecordLogon(new SessionId(ModelSamples.at(9, 1)), "cn:m1", true),
             HealthSamples.LOGON,
+            HealthSamples.IDENTITY,
             new RecordShadow(new SessionId(ModelSamples.at(9, 1)), "user:helga", true, ShadowOutcome.DECLINED),
             new DeleteSignIn(SIGN_IN.tokenSha256()),
             new UpdateSignIn(SIGN_IN.tokenSha256(), UpdateSignIn.Step.CONFIRM, GROUPS, "sealed"),

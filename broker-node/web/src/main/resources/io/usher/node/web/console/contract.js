@@ -92,6 +92,7 @@ export const ROLES = {
   "QueueService/CancelQueueEntry": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInService/SignOutUser": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInAttemptService/UnlockSignIn": ["ROLE_ADMIN", "ROLE_OPERATOR"],
+  "HostIdentityService/TrustHost": ["ROLE_ADMIN"],
 };
 
 // The fields of each message and what they become: text, number, flag, time (milliseconds since 1970) and
@@ -225,11 +226,14 @@ export const MESSAGES = {
     "failedLogons": "number", "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span",
     "routes": "Route[]", "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag",
     "sessionHelperProblem": "text", "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
+    "trust": "HostTrust",
   },
   "HostHealth": {
     "state": "text", "stateTime": "time", "problems": "HealthProblem[]", "retryTime": "time", "logonDuration": "span",
   },
+  "HostIdentity": {"certificateSha256": "text", "nla": "flag"},
   "HostSample": {"count": "number", "hosts": "text[]"},
+  "HostTrust": {"trusted": "HostIdentity", "proof": "text", "presented": "HostIdentity", "changed": "flag"},
   "InstalledApplication": {
     "id": "text", "displayName": "text", "commandLine": "text", "iconHost": "text", "missingHosts": "HostSample",
   },
@@ -376,6 +380,7 @@ export const MESSAGES = {
   },
   "StartHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "StopHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "TrustHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "UnlockSignInResponse": {"header": "ResponseHeader"},
   "UpdateBrandingResponse": {"header": "ResponseHeader", "branding": "Branding"},
   "UpdateHostResponse": {"header": "ResponseHeader", "host": "Host"},

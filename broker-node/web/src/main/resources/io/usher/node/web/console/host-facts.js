@@ -1,12 +1,13 @@
 // Where a host is, and what its agent has said about itself.
 import { now } from "./api.js";
 import { bdi, element } from "./dom.js";
+import { trustFacts } from "./host-trust.js";
 import { isNotOn, powerFacts } from "./power.js";
 import { dayAndTime, span } from "./words.js";
 
 /**
  * @param {import("./power.js").Host & { stateTime: number, endpoint: string, agentlessAddress: string,
- *   agentVersion: string, description: string }} host
+ *   agentVersion: string, description: string, trust: import("./host-trust.js").Trust }} host
  */
 export function hostFacts(host) {
   const { state, stateTime, endpoint, agentlessAddress, agentVersion, description } = host;
@@ -18,6 +19,7 @@ export function hostFacts(host) {
     ["Agent version", agentlessAddress ? "no agent" : agentVersion || "not reported"],
     [state === "STATE_UP" ? up : "Lost since", isNotOn(host) ? "" : since],
     ...powerFacts(host),
+    ...trustFacts(host),
     ["Description", description]
   ];
   return element("dl", { class: "facts" }, facts.map(([name, value]) =>

@@ -6,6 +6,7 @@ import { offer, offers } from "./dialog.js";
 import { bar, element, heading, remark, state, table } from "./dom.js";
 import { drain, open, removeHost } from "./drain.js";
 import { logonTime, runningState } from "./host-health.js";
+import { trustButton } from "./host-trust.js";
 import { addMachine } from "./join.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
@@ -71,6 +72,7 @@ export function hostTable(host) {
 
 export function hostButtons(host, pools) {
   return [
+    trustButton(host),
     powerButtons(host),
     host.state === "STATE_LOST" && offer("Remove", removeHost(host)),
     host.logonControl === "LOGON_CONTROL_ENABLED"

@@ -33,7 +33,8 @@ export const WORDS = {
     "CAUSE_DISK": "disk problem",
     "CAUSE_PROGRAM": "health program fails",
     "CAUSE_UNREACHABLE": "unreachable",
-    "CAUSE_LOGONS_FAILING": "logons fail"
+    "CAUSE_LOGONS_FAILING": "logons fail",
+    "CAUSE_UNTRUSTED_IDENTITY": "identity changed"
   },
   "Power.Cause": {
     "CAUSE_UNSPECIFIED": "",

@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal.rdp;
 
-import com.google.common.hash.HashCode;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.Transfer;
 import java.util.List;
@@ -12,14 +11,14 @@ import java.util.Set;
  *
  * @param addresses of the agent's RDP listener, in order of preference; at least one
  * @param ticket admits the client at that listener
- * @param certificate SHA-256 of the certificate that the session host must present, as reported by its agent
+ * @param verifier checks the certificate of the session host, and its use of NLA
  * @param blocked what must not pass between the browser and the host
  * @param nla empty to offer the host only TLS
  */
 public record Destination(
         List<Address> addresses,
         String ticket,
-        HashCode certificate,
+        HostVerifier verifier,
         LogonData logon,
         Set<Transfer> blocked,
         Optional<NlaLogon> nla) {

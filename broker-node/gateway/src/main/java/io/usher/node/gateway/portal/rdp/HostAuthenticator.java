@@ -43,6 +43,15 @@ final class HostAuthenticator {
     private final Cache<String, CompletableFuture<Boolean>> refusals =
             CacheBuilder.newBuilder().maximumSize(REMEMBERED_PASSWORDS).build();
 
+    /**
+     * The other end of a TLS connection.
+     *
+     * @param isTrusted whether its certificate is trusted; if not, it gets only a Kerberos ticket until it has proved
+     *     its name
+     * @param onProven runs when Kerberos has proved that the key is the host's
+     */
+    record Peer(PublicKey key, boolean isTrusted, Runnable onProven) {}
+
     HostAuthenticator(Vertx vertx, WindowsDomain domain) {
         this.vertx = vertx;
         this.client = new NlaClient(domain);
@@ -50,7 +59,7 @@ final class HostAuthenticator {
     }
 
     /** Returns the account that the host has accepted, or fails with a {@link RelayException}. */
-    Future<WindowsAccount> authenticate(NetSocket socket, PublicKey hostKey, String user, NlaLogon logon) {
+    Future<WindowsAccount> authenticate(NetSocket socket, Peer peer, String user, NlaLogon logon) {
         if (logon.password().isEmpty()) {
             return Future.failedFuture(
                     new RelayException("windows_password_needed", "the host requires NLA, and so a password"));
@@ -65,13 +74,33 @@ final class HostAuthenticator {
                         ? Future.failedFuture(
                                 new NlaException(NlaException.Kind.WRONG_PASSWORD, "this password was refused before"))
                         : kerberos.executeBlocking(
-                                () -> client.prepare(account, logon.password(), logon.host(), hostKey), false))
-                .compose(exchange -> run(exchange, socket, account, logon))
+                                () -> client.prepare(account, logon.password(), logon.host(), peer.key()), false))
+                .compose(exchange -> runWith(peer, exchange, socket, account, logon))
                 .map(account)
                 .andThen(result -> isRefused.complete(result.cause() instanceof NlaException known
                         && known.kind() == NlaException.Kind.WRONG_PASSWORD))
                 .recover(cause ->
                         Future.failedFuture(cause instanceof NlaException known ? forPage(known, account) : cause));
+    }
+
+    private Future<Void> runWith(
+            Peer peer, CredSsp exchange, NetSocket socket, WindowsAccount account, NlaLogon logon) {
+        if (!client.provesHost(exchange, account)) {
+            return peer.isTrusted()
+                    ? run(exchange, socket, account, logon)
+                    : unproven(logon, "account='" + account + "' would use " + exchange.mechanism());
+        }
+        // What an unverified peer says about the account must neither reach the user nor count as a refusal.
+        return run(exchange, socket, account, logon)
+                .onSuccess(done -> peer.onProven().run())
+                .recover(cause ->
+                        peer.isTrusted() ? Future.failedFuture(cause) : unproven(logon, Sockets.errorMessage(cause)));
+    }
+
+    private static Future<Void> unproven(NlaLogon logon, String why) {
+        return Future.failedFuture(new RelayException(
+                "host_certificate",
+                "Kerberos in windows.domain did not prove the new certificate of " + logon.host() + ": " + why));
     }
 
     private Future<Void> run(CredSsp exchange, NetSocket socket, WindowsAccount account, NlaLogon logon) {

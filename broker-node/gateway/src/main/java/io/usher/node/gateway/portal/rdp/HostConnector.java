@@ -1,6 +1,5 @@
 package io.usher.node.gateway.portal.rdp;
 
-import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.HostFailover;
@@ -9,6 +8,8 @@ import io.usher.node.nla.WindowsDomain;
 import io.usher.node.rdp.FirstPacket;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.Sockets;
+import io.usher.proto.v1.HostIdentity;
+import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -67,7 +68,7 @@ public final class HostConnector {
         this.authenticator = new HostAuthenticator(vertx, domain);
         this.vertx = vertx;
         // Session hosts use self-signed certificates, so CA and host name checks are useless. The certificate is
-        // compared with the fingerprint from the agent after the handshake, before any data is sent.
+        // verified after the handshake, before any data is sent.
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(HostFailover.CONNECT_MILLIS)
                 .setTcpUserTimeout(UNACKNOWLEDGED_MILLIS)
@@ -80,7 +81,7 @@ public final class HostConnector {
                 .compose(socket -> negotiate(socket, destination)
                         .compose(confirm -> startTls(socket, confirm).map(confirm))
                         .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                        .compose(confirm -> logOn(socket, confirm, destination))
+                        .compose(confirm -> verifyAndLogOn(socket, confirm, destination))
                         .onFailure(cause -> socket.close()))
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RelayException
@@ -166,12 +167,42 @@ public final class HostConnector {
                 : socket.upgradeToSsl();
     }
 
-    private Future<Connected> logOn(NetSocket socket, Buffer confirm, Destination destination) {
-        HostCertificate certificate = checked(socket, destination);
+    private Future<Connected> verifyAndLogOn(NetSocket socket, Buffer confirm, Destination destination) {
+        HostCertificate certificate = certificate(socket);
+        HostIdentity presented = HostIdentity.newBuilder()
+                .setCertificateSha256(Hashing.sha256()
+                        .hashBytes(certificate.encoded().getBytes())
+                        .toString())
+                .setNla(isNla(confirm))
+                .build();
+        HostVerifier verifier = destination.verifier();
+        Promise<Verdict> verified = Promise.promise();
+        socket.closeHandler(closed -> verified.tryFail("the host closed the connection"));
+        verifier.verify(presented).onSuccess(verified::tryComplete).onFailure(verified::tryFail);
+        return verified.future().compose(verdict -> {
+            boolean isTrusted = verdict == Verdict.VERDICT_TRUSTED;
+            if (!isTrusted && !(verdict == Verdict.VERDICT_KERBEROS_ONLY && presented.getNla())) {
+                throw new RelayException(
+                        "host_certificate",
+                        "the host behind " + socket.remoteAddress() + " is not trusted: certificate SHA-256 "
+                                + presented.getCertificateSha256()
+                                + (presented.getNla() ? ", with NLA" : ", without NLA"));
+            }
+            var peer = new HostAuthenticator.Peer(
+                    certificate.key(), isTrusted, () -> verifier.provenByKerberos(presented));
+            return logOn(socket, confirm, destination, certificate.encoded(), peer);
+        });
+    }
+
+    private Future<Connected> logOn(
+            NetSocket socket,
+            Buffer confirm,
+            Destination destination,
+            Buffer certificate,
+            HostAuthenticator.Peer peer) {
         // The browser's client has offered only TLS.
         byte[] forBrowser = confirm.copy().setIntLE(SELECTED_PROTOCOL, TLS).getBytes();
-        Buffer answer = Buffer.buffer(
-                CleanPath.connected(forBrowser, certificate.encoded().getBytes()));
+        Buffer answer = Buffer.buffer(CleanPath.connected(forBrowser, certificate.getBytes()));
         LogonData logon = destination.logon();
         if (!isNla(confirm)) {
             // xrdp would show its logon window. A shared screen has no account.
@@ -182,21 +213,14 @@ public final class HostConnector {
         }
         NlaLogon nla = destination.nla().orElseThrow();
         return authenticator
-                .authenticate(socket, certificate.key(), logon.account(), nla)
+                .authenticate(socket, peer, logon.account(), nla)
                 .map(account ->
                         new Connected(socket, answer, new ConnectionSequence(logon.as(account, nla.password()), NLA)));
     }
 
-    private static HostCertificate checked(NetSocket socket, Destination destination) {
+    private static HostCertificate certificate(NetSocket socket) {
         try {
             Certificate certificate = socket.peerCertificates().get(0);
-            HashCode shown = Hashing.sha256().hashBytes(certificate.getEncoded());
-            if (!shown.equals(destination.certificate())) {
-                throw new RelayException(
-                        "host_certificate",
-                        "expected the certificate with SHA-256 " + destination.certificate() + " at "
-                                + socket.remoteAddress() + ", as reported by the agent, found " + shown);
-            }
             return new HostCertificate(Buffer.buffer(certificate.getEncoded()), certificate.getPublicKey());
         } catch (SSLPeerUnverifiedException | CertificateEncodingException e) {
             throw new RelayException("host_certificate", "the host presented no certificate: " + e.getMessage());

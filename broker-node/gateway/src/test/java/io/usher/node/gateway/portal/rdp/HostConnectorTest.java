@@ -2,7 +2,6 @@ package io.usher.node.gateway.portal.rdp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.hash.HashCode;
 import io.usher.node.config.Address;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.wire.OwnHostsFile;
@@ -40,7 +39,7 @@ class HostConnectorTest {
                 var unused = connector.connect(new Destination(
                         List.of(new Address("unknown.test", 3389), new Address("h1.test", host.getLocalPort())),
                         "ticket",
-                        HashCode.fromInt(0),
+                        HostVerifier.pinned(new byte[32]),
                         new LogonData("vera", "", "", 0),
                         Set.of(),
                         Optional.empty()));
