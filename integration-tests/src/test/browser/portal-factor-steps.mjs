@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { usher } from "./commands.mjs";
+import { changePassword } from "./new-password-steps.mjs";
 import { picture, signIn, site, step, visit } from "./portal-steps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -91,6 +92,36 @@ async function appAndPasskey(page) {
   });
 }
 
+/** @type {(browser: Browser) => Promise<void>} */
+async function expiredPassword(browser) {
+  const page = await visit(browser, site.proxyOfTls);
+  const newPassword = "a longer password";
+  let secret = "";
+  await step("an expired password alone changes nothing, and with her factor it still opens nothing", async () => {
+    const stolen = { user: "ruth", password: site.password, newPassword: "the thief's password" };
+    assert.equal(await refusal(page, "/api/sign-in", stolen), "second_factor_required");
+    assert.equal(await refusal(page, "/api/sign-in", { newPassword }), "unauthenticated");
+    await signIn(page, "ruth", site.password);
+    await page.getByRole("button", { name: "Use an authenticator app" }).click();
+    await page.locator("#qr").waitFor();
+    secret = (await page.locator("#secret").innerText()).replaceAll(" ", "");
+    await enter(page, code(secret));
+    await page.getByLabel("New password").waitFor();
+    assert.equal(await refusal(page, "/api/tiles"), "unauthenticated");
+    await page.getByRole("link", { name: "Cancel" }).click();
+  });
+  await step("she cancels, comes back, and changes it after a single code", async () => {
+    await signIn(page, "CORP\\Ruth", site.password);
+    await enter(page, code(secret, "30 seconds"));
+    await changePassword(page, newPassword, "Password fails quality checking policy");
+    await page.getByRole("heading", { name: "Your workspace" }).waitFor();
+    const changed = await usher("report", "events", "--user=ruth", "--kind=password-changed");
+    assert.equal(changed.detail, "directory");
+  });
+  assert.deepEqual(page.faults, []);
+  await page.context().close();
+}
+
 /**
  * @param {Browser} browser
  * @param {Page} earlier signed in before a second factor was required
@@ -105,6 +136,7 @@ export async function secondFactor(browser, earlier) {
   await devtools.send("WebAuthn.enable");
   await devtools.send("WebAuthn.addVirtualAuthenticator", { options: { protocol: "ctap2", transport: "usb" } });
   await appAndPasskey(page);
+  await expiredPassword(browser);
   await step("after a reset she enrolls only with the help desk's link", async () => {
     const { link } = await usher("second-factor", "reset", "carol", "--yes", `--url=${portal}`);
     await page.goto(portal);

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * @param credential see {@link SignInStatus#credential}
  * @param linkSha256 SHA-256 of the token of a link to use up; without that link nobody is signed in; empty for none
  * @param account at the provider that has authenticated the person
+ * @param passwordChanged whether the person has just replaced an expired password
+ * @param expiredSha256 SHA-256 of the token of the sign-in with that expired password, which ends and passes on its
+ *     second factor; empty for none
  */
 public record CreateSignIn(
         String tokenSha256,
@@ -26,14 +29,30 @@ public record CreateSignIn(
         @AddedLater(level = 4) String browserSha256,
         @AddedLater(level = 4) String credential,
         @AddedLater(level = 4) String linkSha256,
-        @AddedLater(level = 4) Optional<ProviderAccount> account)
+        @AddedLater(level = 4) Optional<ProviderAccount> account,
+        @AddedLater(level = 5) boolean passwordChanged,
+        @AddedLater(level = 5) String expiredSha256)
         implements Command {
 
     public CreateSignIn {
         JoinToken.requireHash(tokenSha256);
         AssignSession.requireGroups(claims.groups());
-        Stream.of(browserSha256, linkSha256).filter(hash -> !hash.isEmpty()).forEach(JoinToken::requireHash);
+        Stream.of(browserSha256, linkSha256, expiredSha256)
+                .filter(hash -> !hash.isEmpty())
+                .forEach(JoinToken::requireHash);
         SignInStatus.requireCredential(credential);
+    }
+
+    /** A sign-in without a password change. */
+    public CreateSignIn(
+            String tokenSha256,
+            SignInClaims claims,
+            Optional<SignInSource> source,
+            String browserSha256,
+            String credential,
+            String linkSha256,
+            Optional<ProviderAccount> account) {
+        this(tokenSha256, claims, source, browserSha256, credential, linkSha256, account, false, "");
     }
 
     /** A sign-in with no more than feature level 3 records. */
@@ -41,9 +60,34 @@ public record CreateSignIn(
         this(tokenSha256, claims, Optional.empty(), "", "", "", Optional.empty());
     }
 
+    /** The same sign-in, after the person has replaced an expired password. */
+    public CreateSignIn afterPasswordChange(String expired) {
+        return new CreateSignIn(
+                tokenSha256, claims, source, browserSha256, credential, linkSha256, account, true, expired);
+    }
+
+    /** The same sign-in without the details that a feature level does not record. */
+    public CreateSignIn at(FeatureLevel level) {
+        if (level.covers(needs())) {
+            return this;
+        }
+        return level.covers(FeatureLevel.SECURITY)
+                ? new CreateSignIn(tokenSha256, claims, source, browserSha256, credential, linkSha256, account)
+                : new CreateSignIn(tokenSha256, claims);
+    }
+
     @Override
     public Command asked() {
-        return new CreateSignIn(tokenSha256, claims, Optional.empty(), browserSha256, credential, linkSha256, account);
+        return new CreateSignIn(
+                tokenSha256,
+                claims,
+                Optional.empty(),
+                browserSha256,
+                credential,
+                linkSha256,
+                account,
+                passwordChanged,
+                expiredSha256);
     }
 
     @Override
@@ -53,6 +97,9 @@ public record CreateSignIn(
 
     @Override
     public FeatureLevel needs() {
+        if (claims.passwordExpired() || passwordChanged || !expiredSha256.isEmpty()) {
+            return FeatureLevel.ACCOUNT_PROTECTION;
+        }
         return claims.host().isPresent() || !equals(new CreateSignIn(tokenSha256, claims))
                 ? FeatureLevel.LAUNCHES
                 : FeatureLevel.THIRD;

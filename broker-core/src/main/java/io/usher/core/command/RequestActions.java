@@ -1,5 +1,7 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.ActionTarget;
@@ -7,8 +9,13 @@ import io.usher.core.model.host.ActionTarget;
 /**
  * Orders hosts to act on one session, on all that match, or on themselves. Sessions for which the action is impossible
  * at present are skipped, unless one is named.
+ *
+ * @param byUser whether users end their own session, which belongs in the access record and not in the audit trail
  */
-public record RequestActions(ActionTarget target, ActionOrder order) implements Command {
+public record RequestActions(
+        ActionTarget target,
+        ActionOrder order,
+        @AddedLater(level = 5) boolean byUser) implements Command {
 
     /** Refuses values that would otherwise fail only when the command is executed. */
     public RequestActions {
@@ -16,5 +23,20 @@ public record RequestActions(ActionTarget target, ActionOrder order) implements 
         if (order.kind() == ActionKind.REBOOT && ofSession) {
             throw new IllegalArgumentException("a restart must target a host or a pool, found " + target + " instead");
         }
+    }
+
+    /** A request of staff. */
+    public RequestActions(ActionTarget target, ActionOrder order) {
+        this(target, order, false);
+    }
+
+    @Override
+    public boolean isExemptFromAudit() {
+        return byUser;
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return byUser ? FeatureLevel.ACCOUNT_PROTECTION : FeatureLevel.FIRST;
     }
 }

@@ -14,6 +14,9 @@ public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySet
 
     @Override
     public FeatureLevel needs() {
+        if (security.groupsFollowDomains() || security.restrictAuditors()) {
+            return FeatureLevel.ACCOUNT_PROTECTION;
+        }
         return security.verifyAgentlessHosts() ? FeatureLevel.HOST_IDENTITY : FeatureLevel.SECURITY;
     }
 }

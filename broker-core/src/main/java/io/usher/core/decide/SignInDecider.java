@@ -27,6 +27,7 @@ import io.usher.core.event.SignInsFailed;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.factor.SignInFactor;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.LinkedAccount;
@@ -69,6 +70,9 @@ final class SignInDecider {
 
     /** After that, a check that was claimed and not confirmed is due again. */
     private static final Duration CHECK_TIME = Duration.ofMinutes(1);
+
+    /** Long enough to enroll a second factor and choose a password. */
+    private static final Duration TIME_TO_CHANGE_PASSWORD = Duration.ofMinutes(15);
 
     private static final Duration BROWSER_KEPT = Duration.ofDays(90);
 
@@ -159,12 +163,22 @@ final class SignInDecider {
                 context.position(),
                 command.tokenSha256(),
                 claims,
-                status.end(settings),
+                claims.passwordExpired() ? now.plus(TIME_TO_CHANGE_PASSWORD) : status.end(settings),
                 command.source(),
                 keepsStatus ? Optional.of(status) : Optional.empty());
-        List<SignIn> replaced = usedLink.map(List::of).orElseGet(() -> surplus(claims.user()));
+        Optional<SignIn> expired = live(command.expiredSha256())
+                .filter(found ->
+                        found.claims().passwordExpired() && view.names().isSame(found.user(), claims.user()));
+        List<SignIn> replaced = usedLink.or(() -> expired).map(List::of).orElseGet(() -> surplus(claims.user()));
         displaced(security.signIns(), replaced, signIn).forEach(id -> events.add(new SignInRemoved(id)));
         events.add(new SignInCreated(signIn));
+        expired.flatMap(found -> security.secondFactors().of(found).proof())
+                .ifPresent(proof ->
+                        events.add(new Event.SignInFactorChanged(SignInFactor.of(signIn.id(), Optional.of(proof)))));
+        if (claims.passwordExpired()) {
+            // Its groups are not known yet.
+            return;
+        }
         // A certificate's organizational units are not directory groups.
         if (claims.method() != SignInMethod.CALLER) {
             learnGroups(claims);
@@ -181,14 +195,14 @@ final class SignInDecider {
     private List<SignIn> surplus(UserName user) {
         List<SignIn> own = security.signIns().of(user);
         return own.stream()
-                .sorted(Comparator.comparing(signIn -> keepsStatus && isLive(signIn) && view.hasSecondFactor(signIn)))
+                .sorted(Comparator.comparing(signIn -> keepsStatus && isLive(signIn) && view.isAuthenticated(signIn)))
                 .limit(Math.max(0, own.size() + 1 - Limits.SIGN_INS_OF_USER))
                 .toList();
     }
 
     private Ruling update(UpdateSignIn command) {
         Optional<SignIn> changed = live(command.tokenSha256())
-                .filter(signIn -> !signIn.isLink())
+                .filter(signIn -> !signIn.isLink() && !signIn.claims().passwordExpired())
                 .flatMap(signIn -> signIn.status().flatMap(status -> updated(signIn, status, command)));
         changed.ifPresent(signIn -> events.add(new SignInChanged(signIn)));
         return new Ruling(new Answer.SignInUpdated(changed.isPresent()), events);

@@ -24,6 +24,7 @@ import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
+import io.usher.core.model.resource.GroupMatch;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
@@ -95,9 +96,17 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return site().flatMap(Site::branding).orElse(Branding.NONE);
     }
 
-    /** Whether a sign-in has shown a second factor, or needs none. Until then it does not count. */
-    default boolean hasSecondFactor(SignIn signIn) {
-        return security().secondFactors().isComplete(signIn, securitySettings().secondFactor());
+    /** How access rules compare groups. */
+    default GroupMatch groupMatch() {
+        return GroupMatch.of(featureLevel(), securitySettings());
+    }
+
+    /** Whether a sign-in has any second factor that it needs, and no expired password. Until then it does not count. */
+    default boolean isAuthenticated(SignIn signIn) {
+        return !signIn.claims().passwordExpired()
+                && security()
+                        .secondFactors()
+                        .isComplete(signIn, securitySettings().secondFactor());
     }
 
     /** The rule by which names denote the same user or group. */

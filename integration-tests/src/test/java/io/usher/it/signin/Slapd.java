@@ -92,6 +92,7 @@ public final class Slapd implements AutoCloseable {
                         + account("usher", password, "")
                         + account("carol", password, "")
                         + account("rita", password, "pwdReset: TRUE\n")
+                        + account("ruth", password, "pwdReset: TRUE\n")
                         + account("rosa", password, "pwdReset: TRUE\n")
                         + account("olga", password, "pwdChangedTime: 20200101000000Z\n")
                         + account("luke", password, "pwdAccountLockedTime: 000001010000Z\n"));

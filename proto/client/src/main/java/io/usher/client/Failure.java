@@ -35,8 +35,14 @@ public record Failure(
         boolean departed) {
 
     /** A broker gives one of these only when it has submitted nothing. */
-    private static final Set<String> NOTHING_SUBMITTED =
-            Set.of("NO_PRIMARY", "NOT_READY", "BROKER_NOT_SERVING", "OVERLOADED", "EXPIRED", "TOKEN_KEYS_UNKNOWN");
+    private static final Set<String> NOTHING_SUBMITTED = Set.of(
+            "NO_PRIMARY",
+            "NOT_READY",
+            "BROKER_NOT_SERVING",
+            "OVERLOADED",
+            "EXPIRED",
+            "TOKEN_KEYS_UNKNOWN",
+            "TOO_MANY_REQUESTS");
 
     /** After one of these, the outcome of a request that reached the server is unknown. */
     private static final Set<Status.Code> TELL_NOTHING = EnumSet.of(

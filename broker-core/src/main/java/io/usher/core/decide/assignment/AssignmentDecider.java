@@ -72,7 +72,13 @@ public final class AssignmentDecider {
         return Access.of(
                 view,
                 resource,
-                FilterFacts.of(view.names(), command.user(), command.groups(), command.client(), context.now()));
+                FilterFacts.of(
+                        view.names(),
+                        view.groupMatch(),
+                        command.user(),
+                        command.groups(),
+                        command.client(),
+                        context.now()));
     }
 
     private Decision explained(AssignSession command, Refusal refusal, List<Event> events) {

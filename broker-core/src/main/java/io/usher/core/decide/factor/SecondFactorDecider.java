@@ -184,7 +184,7 @@ public final class SecondFactorDecider {
     private Ruling reset(ResetSecondFactors command) {
         return withRecord(command.user(), own -> {
             EnrollmentLink link =
-                    new EnrollmentLink(command.linkSha256(), context.now().plus(LINK_LIFE));
+                    new EnrollmentLink(command.linkSha256(), context.now().plus(LINK_LIFE), command.excludesStaff());
             List<Event> events = new ArrayList<>();
             events.add(
                     new SecondFactorsChanged(own.reset(Optional.of(link)), FactorChange.RESET, Optional.empty(), ""));

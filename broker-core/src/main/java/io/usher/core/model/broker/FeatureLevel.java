@@ -53,6 +53,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** The timeouts of unattended sessions keep running while their host is lost. */
     public static final FeatureLevel CONTINUOUS_TIMEOUTS = new FeatureLevel(5);
 
+    /** A second factor precedes a password change, users' actions leave the audit trail, and groups follow domains. */
+    public static final FeatureLevel ACCOUNT_PROTECTION = new FeatureLevel(5);
+
     /** Level 4 is released and frozen: a new command, field or decision needs level 5. */
     private static final int HIGHEST = 5;
 

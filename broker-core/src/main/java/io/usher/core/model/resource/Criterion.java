@@ -26,15 +26,20 @@ public record Criterion(CriterionKind kind, boolean negated, List<String> object
         }
     }
 
-    /** Whether the client meets the criterion. */
-    public boolean isMetBy(FilterFacts facts) {
-        return negated != objects.stream().anyMatch(object -> isAs(object, facts));
+    /** Whether a matching object can only take access away, in a rule with this effect. */
+    private boolean restricts(FilterEffect effect) {
+        return negated != (effect == FilterEffect.DENY);
     }
 
-    private boolean isAs(String object, FilterFacts facts) {
+    /** Whether the client meets the criterion of a rule with this effect. */
+    public boolean isMetBy(FilterFacts facts, FilterEffect effect) {
+        return negated != objects.stream().anyMatch(object -> isAs(object, facts, effect));
+    }
+
+    private boolean isAs(String object, FilterFacts facts, FilterEffect effect) {
         return switch (kind) {
             case USER -> facts.user().equals(facts.names().user(object));
-            case GROUP -> facts.groups().contains(facts.names().group(object));
+            case GROUP -> facts.isMember(object, restricts(effect));
             case CLIENT_NAME -> isAs(object, facts.client().name());
             case CLIENT_OS -> isAs(object, facts.client().operatingSystem());
             case CLIENT_ADDRESS ->

@@ -12,21 +12,47 @@ import java.util.List;
  *
  * @param user in the form in which names are compared
  * @param groups in the form in which names are compared
+ * @param restrictingGroups the same for criteria in which a match counts against the user
  * @param now log time of the request
  * @param names converts the names in rules to the same form
  */
-public record FilterFacts(String user, List<String> groups, ClientInfo client, LogTime now, NameForm names) {
+public record FilterFacts(
+        String user,
+        List<String> groups,
+        List<String> restrictingGroups,
+        ClientInfo client,
+        LogTime now,
+        NameForm names,
+        GroupMatch match) {
 
     public FilterFacts {
         groups = List.copyOf(groups);
+        restrictingGroups = List.copyOf(restrictingGroups);
     }
 
     /** The data of a request. */
     public static FilterFacts of(
-            NameForm names, UserName user, List<GroupName> groups, ClientInfo client, LogTime now) {
-        List<String> forms = groups.isEmpty()
+            NameForm names, GroupMatch match, UserName user, List<GroupName> groups, ClientInfo client, LogTime now) {
+        return new FilterFacts(
+                names.user(user),
+                forms(groups, names, match, false),
+                forms(groups, names, match, true),
+                client,
+                now,
+                names,
+                match);
+    }
+
+    private static List<String> forms(List<GroupName> groups, NameForm names, GroupMatch match, boolean restricts) {
+        return groups.isEmpty()
                 ? List.of()
-                : groups.stream().map(group -> names.group(group.value())).toList();
-        return new FilterFacts(names.user(user), forms, client, now, names);
+                : groups.stream()
+                        .map(group -> match.form(group.value(), names, restricts))
+                        .toList();
+    }
+
+    /** @param restricts whether membership counts against the user */
+    boolean isMember(String group, boolean restricts) {
+        return (restricts ? restrictingGroups : groups).contains(match.form(group, names, restricts));
     }
 }

@@ -23,6 +23,6 @@ public record FilterRule(String id, FilterEffect effect, List<Criterion> criteri
     }
 
     boolean isAbout(FilterFacts facts) {
-        return criteria.stream().allMatch(criterion -> criterion.isMetBy(facts));
+        return criteria.stream().allMatch(criterion -> criterion.isMetBy(facts, effect));
     }
 }

@@ -51,7 +51,7 @@ public record NameForm(boolean toTheLetter, UserDomains domains) {
         return toTheLetter ? name : domains.apply(oneSigma(spelling(name)));
     }
 
-    /** The form of a group. Its domain stays: groups of different issuers are different. */
+    /** The form of a group with its domain. Where groups follow the rule for domains, they have the form of a user. */
     public String group(String name) {
         return toTheLetter ? name : oneSigma(spelling(name));
     }

@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
  * @param accessRecordRetentionDays how long the access record is kept, 1 to 3,660 days
  * @param portalUrl where links to the console lead; empty for port 443 of a broker
  * @param verifyAgentlessHosts whether agentless hosts must present their recorded identity
+ * @param groupsFollowDomains whether the rule for the domains of users also applies to groups where that grants access
+ * @param restrictAuditors whether auditors need the role reporter to read sign-ins and decisions
  */
 public record SecuritySettings(
         boolean strict,
@@ -26,7 +28,9 @@ public record SecuritySettings(
         int accessRecordRetentionDays,
         String portalUrl,
         SecondFactorPolicy secondFactor,
-        @AddedLater(level = 5) boolean verifyAgentlessHosts) {
+        @AddedLater(level = 5) boolean verifyAgentlessHosts,
+        @AddedLater(level = 5) boolean groupsFollowDomains,
+        @AddedLater(level = 5) boolean restrictAuditors) {
 
     private static final Pattern PORTAL_URL =
             Pattern.compile("(https://(([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?)?");
@@ -59,6 +63,8 @@ public record SecuritySettings(
                 accessRecordRetentionDays,
                 portalUrl,
                 secondFactor,
+                false,
+                false,
                 false);
     }
 
@@ -100,7 +106,9 @@ public record SecuritySettings(
                 accessRecordRetentionDays,
                 portalUrl,
                 secondFactor,
-                verifyAgentlessHosts);
+                verifyAgentlessHosts,
+                groupsFollowDomains,
+                restrictAuditors);
     }
 
     /** The same settings with another policy for second factors. */
@@ -113,6 +121,8 @@ public record SecuritySettings(
                 accessRecordRetentionDays,
                 portalUrl,
                 policy,
-                verifyAgentlessHosts);
+                verifyAgentlessHosts,
+                groupsFollowDomains,
+                restrictAuditors);
     }
 }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  *     sign-in
  * @param host for {@link SignInMethod#HOST_ACCOUNT}: the host that accepted the password; empty if the portal is too
  *     old to say
+ * @param passwordExpired whether the sign-in serves only to show a second factor before the password is changed
  */
 public record SignInClaims(
         UserName user,
@@ -24,7 +25,8 @@ public record SignInClaims(
         String salt,
         List<String> callerNames,
         List<String> certificates,
-        @AddedLater(level = 4) Optional<HostId> host) {
+        @AddedLater(level = 4) Optional<HostId> host,
+        @AddedLater(level = 5) boolean passwordExpired) {
 
     private static final Pattern SALT = Pattern.compile("([0-9a-f]{32})?");
 
@@ -44,6 +46,18 @@ public record SignInClaims(
         }
     }
 
+    /** Claims of a person whose password, if any, is valid. */
+    public SignInClaims(
+            UserName user,
+            List<GroupName> groups,
+            SignInMethod method,
+            String salt,
+            List<String> callerNames,
+            List<String> certificates,
+            Optional<HostId> host) {
+        this(user, groups, method, salt, callerNames, certificates, host, false);
+    }
+
     /** Claims for which no host vouches. */
     public SignInClaims(
             UserName user,
@@ -57,6 +71,11 @@ public record SignInClaims(
 
     /** The same person with other groups. */
     public SignInClaims withGroups(List<GroupName> present) {
-        return new SignInClaims(user, present, method, salt, callerNames, certificates, host);
+        return new SignInClaims(user, present, method, salt, callerNames, certificates, host, passwordExpired);
+    }
+
+    /** The same person with a password that has to be changed. */
+    public SignInClaims withExpiredPassword() {
+        return new SignInClaims(user, groups, method, salt, callerNames, certificates, host, true);
     }
 }

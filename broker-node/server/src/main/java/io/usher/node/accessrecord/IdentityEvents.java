@@ -6,7 +6,9 @@ import io.usher.core.Outcome;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
+import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.Refusal;
@@ -20,11 +22,14 @@ import io.usher.core.event.Event.SecondFactorsChanged;
 import io.usher.core.event.Event.SignInCreated;
 import io.usher.core.event.Event.SignInRemoved;
 import io.usher.core.event.SignInsFailed;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.security.SignIn;
+import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInFailure;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
@@ -43,6 +48,9 @@ import java.util.stream.Collectors;
 record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome, CommandEvents events) {
 
     void derive(Command command) {
+        if (command instanceof CreateSignIn created && created.passwordChanged()) {
+            add(AccessKind.PASSWORD_CHANGED, created.claims(), created.source());
+        }
         for (Event event : outcome.events()) {
             if (event instanceof SignInCreated created) {
                 signedIn(created.signIn());
@@ -53,7 +61,11 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
             }
         }
         if (command instanceof DeleteSignIn deleted) {
-            userOf(deleted.tokenSha256()).ifPresent(user -> add(AccessKind.SIGN_OUT, who(user, ""), ""));
+            before.security()
+                    .signIn(deleted.tokenSha256())
+                    .filter(signIn -> !isWaiting(signIn))
+                    .map(SignIn::user)
+                    .ifPresent(user -> add(AccessKind.SIGN_OUT, who(user, ""), ""));
         } else if (command instanceof SignOutUser order && has(SignInRemoved.class)) {
             add(AccessKind.SIGN_OUT, who(order.user(), ""), "by-staff");
         } else if (command instanceof VerifySecondFactor verified && !has(SecondFactorsChanged.class)) {
@@ -68,15 +80,51 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
                 && has(SignInRemoved.class)) {
             signedOutWithHost();
         }
+        if (command instanceof VerifySecondFactor verified) {
+            before.security().signIn(verified.tokenSha256()).ifPresent(this::factorChecked);
+        } else if (command instanceof EnrollSecondFactor enrolled) {
+            before.security().signIn(enrolled.tokenSha256()).ifPresent(this::factorChecked);
+        }
     }
 
     private void signedIn(SignIn signIn) {
-        Who who = who(signIn.user(), "");
-        String detail = signIn.isLink() ? "console-link" : word(signIn.claims().method());
-        add(
-                AccessKind.SIGN_IN,
-                signIn.source().map(source -> from(who.user(), source)).orElse(who),
-                detail);
+        if (signIn.isLink()) {
+            add(AccessKind.SIGN_IN, who(signIn.user(), signIn.source()), "console-link");
+        } else if (!isWaiting(signIn) || isCompleted(signIn)) {
+            add(AccessKind.SIGN_IN, signIn.claims(), signIn.source());
+        } else if (!mayBeExempt(signIn)) {
+            add(AccessKind.SECOND_FACTOR_MISSING, signIn.claims(), signIn.source());
+        }
+    }
+
+    private void factorChecked(SignIn signIn) {
+        if (isWaiting(signIn) && isCompleted(signIn)) {
+            add(AccessKind.SIGN_IN, signIn.claims(), signIn.source());
+        }
+    }
+
+    /** Brokers of earlier releases record a sign-in at its first factor, and all brokers must have the same events. */
+    private boolean isWaiting(SignIn signIn) {
+        return before.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION) && !before.isAuthenticated(signIn);
+    }
+
+    private boolean isCompleted(SignIn signIn) {
+        return !signIn.claims().passwordExpired()
+                && outcome.events().stream()
+                        .anyMatch(event -> event instanceof Event.SignInFactorChanged changed
+                                && changed.progress()
+                                        .proof()
+                                        .filter(before.securitySettings().secondFactor()::accepts)
+                                        .isPresent());
+    }
+
+    /** The portal asks for the exemption next, so it is too early to call the factor missing. */
+    private boolean mayBeExempt(SignIn signIn) {
+        return signIn.claims().method() == SignInMethod.OPENID_CONNECT
+                || signIn.source()
+                        .map(SignInSource::clientAddress)
+                        .filter(before.securitySettings().secondFactor()::exempts)
+                        .isPresent();
     }
 
     private void failed(SignInsFailed batch) {
@@ -128,6 +176,11 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
             add(AccessKind.SECOND_FACTOR, who, word(kind));
         } else if (kind.isEnrolled()) {
             add(AccessKind.SECOND_FACTOR_FAILED, who, word(kind));
+        } else {
+            before.security()
+                    .signIn(command.tokenSha256())
+                    .filter(signIn -> isWaiting(signIn) && mayBeExempt(signIn))
+                    .ifPresent(signIn -> add(AccessKind.SECOND_FACTOR_MISSING, signIn.claims(), signIn.source()));
         }
     }
 
@@ -157,12 +210,21 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
         events.add(kind, who, What.NOTHING, detail);
     }
 
+    private void add(AccessKind kind, SignInClaims claims, Optional<SignInSource> source) {
+        add(kind, who(claims.user(), source), word(claims.method()));
+    }
+
     private Optional<UserName> userOf(String tokenSha256) {
         return before.security().signIn(tokenSha256).map(SignIn::user);
     }
 
     private Who who(UserName user, String address) {
         return Who.of(before.names().spelled(user).value(), address);
+    }
+
+    private Who who(UserName user, Optional<SignInSource> source) {
+        Who who = who(user, "");
+        return source.map(known -> from(who.user(), known)).orElse(who);
     }
 
     private boolean has(Class<? extends Event> kind) {

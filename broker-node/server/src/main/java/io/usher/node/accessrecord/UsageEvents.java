@@ -9,6 +9,7 @@ import io.usher.core.command.RecordLogon;
 import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.Refusal;
+import io.usher.core.command.RequestActions;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.QueueLeft;
@@ -41,6 +42,8 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
             before.session(logon.session()).ifPresent(session -> loggedOn(session, logon));
         } else if (command instanceof RecordShadow shadow && !(outcome.reply() instanceof Refusal)) {
             before.session(shadow.session()).ifPresent(session -> shadowed(session, shadow));
+        } else if (command instanceof RequestActions own && own.byUser() && !(outcome.reply() instanceof Refusal)) {
+            own.target().session().flatMap(before::session).ifPresent(session -> endRequested(session, own));
         }
         for (Event event : outcome.events()) {
             if (event instanceof SessionChanged changed) {
@@ -68,6 +71,14 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
                 new Who(session.user().value(), session.client().address(), "", logon.portal()),
                 what(session, resource),
                 logon.oneTimePassword() ? "one-time-password" : "password");
+    }
+
+    private void endRequested(Session session, RequestActions request) {
+        events.add(
+                AccessKind.END_REQUESTED,
+                Who.of(session.user().value(), ""),
+                what(session, session.resource()),
+                word(request.order().kind()));
     }
 
     private void shadowed(Session session, RecordShadow shadow) {

@@ -9,6 +9,7 @@ import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.access.ActivityScope;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
@@ -46,9 +47,11 @@ public final class DecisionGrpc extends DecisionServiceGrpc.DecisionServiceImplB
                     new FieldChecks().required("name", () -> query(request.getName()));
             return call.read(
                             request.getConsistency(),
-                            view -> query.apply(view)
-                                    .map(decision -> DecisionOutcomes.of(view, List.of(decision))
-                                            .toProto(decision)))
+                            ActivityScope.guarded(
+                                    "explaining a decision",
+                                    view -> query.apply(view)
+                                            .map(decision -> DecisionOutcomes.of(view, List.of(decision))
+                                                    .toProto(decision))))
                     .thenApply(found -> ExplainDecisionResponse.newBuilder()
                             .setHeader(call.header(found))
                             .setDecision(found.value().orElseThrow(() -> notFound(request.getName())))
@@ -67,8 +70,9 @@ public final class DecisionGrpc extends DecisionServiceGrpc.DecisionServiceImplB
                     Boolean.toString(request.getOnlyNotices()),
                     request.getUser(),
                     request.getResource());
-            CompletionStage<ReadResult<Found>> listed =
-                    call.read(request.getConsistency(), view -> find(view, page, filter));
+            CompletionStage<ReadResult<Found>> listed = call.read(
+                    request.getConsistency(),
+                    ActivityScope.guarded("listing decisions", view -> find(view, page, filter)));
             return listed.thenApply(found -> ListDecisionsResponse.newBuilder()
                     .setHeader(call.header(found))
                     .addAllDecisions(found.value()

@@ -7,6 +7,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.node.api.access.ClientScope;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
@@ -26,7 +27,6 @@ import io.usher.proto.v1.QueueServiceGrpc;
 import io.usher.proto.v1.WatchAssignmentRequest;
 import io.usher.proto.v1.WatchAssignmentResponse;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Serves the gRPC service for the users who wait in queues. */
@@ -80,13 +80,17 @@ public final class QueueGrpc extends QueueServiceGrpc.QueueServiceImplBase {
 
     /**
      * A client may cancel only its own queue entries. An entry that does not exist yet may belong to another user by
-     * the time that the command is in the log, so without an entry only a request that was answered already is
-     * accepted, and gets its first answer.
+     * the time that the command is in the log, and a portal user can repeat the request at will. So without an entry
+     * only a request that was answered already is accepted, and gets its first answer.
      */
-    private static CompletionStage<Boolean> requireOwn(Call call, QueueEntryId id, RequestId requestId) {
+    private CompletionStage<Boolean> requireOwn(Call call, QueueEntryId id, RequestId requestId) {
         Caller caller = Caller.current();
-        if (ClientScope.givesUpAnybodysPlace(caller)) {
-            return CompletableFuture.completedFuture(true);
+        boolean isClient = !ClientScope.givesUpAnybodysPlace(caller);
+        if (isClient) {
+            calls.quotas()
+                    .charge(
+                            Quota.ASSIGNMENTS,
+                            call.names().user(caller.identity().user()));
         }
         return call.read(
                         Freshness.LINEARIZABLE,
@@ -98,6 +102,7 @@ public final class QueueGrpc extends QueueServiceGrpc.QueueServiceImplBase {
                         throw ApiException.of(Refusal.of(RefusalReason.NOT_WAITING, "entry", id));
                     }
                     standing.place()
+                            .filter(entry -> isClient)
                             .ifPresent(entry -> caller.requireUser(entry.wish().user(), call.names()));
                     return true;
                 });

@@ -7,6 +7,7 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
+import io.usher.node.api.access.ActivityScope;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.CallWorker;
 import io.usher.node.api.call.Calls;
@@ -58,7 +59,9 @@ public final class ReplayGrpc extends ReplayServiceGrpc.ReplayServiceImplBase im
         calls.answer(observer, call -> {
             Context context = Context.current();
             ReplayMapping.Wanted wanted = ReplayMapping.wanted(request);
-            return call.read(Freshness.STALE, view -> Found.in(view, wanted))
+            return call.read(
+                            Freshness.STALE,
+                            ActivityScope.guarded("replaying decisions", view -> Found.in(view, wanted)))
                     .thenCompose(found -> worker.submit(
                             context,
                             checkpoint -> replay(call, wanted, found, checkpoint)

@@ -141,7 +141,7 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
             BrokerView view, UserFacts user, Page page, ListUserResourcesRequest request) {
         boolean showHidden = request.getShowHidden();
         String only = request.getResource();
-        FilterFacts facts = user.at(view.now().max(calls.logTime()), view.names());
+        FilterFacts facts = user.at(view.now().max(calls.logTime()), view);
         return page(
                         view,
                         page,

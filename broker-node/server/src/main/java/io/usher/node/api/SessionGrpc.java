@@ -14,11 +14,13 @@ import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.ClientScope;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Assignments;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.call.Tickets;
+import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.factor.SecondFactorGate;
 import io.usher.node.api.field.FieldChecks;
@@ -65,6 +67,10 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
             AssignSession command =
                     SessionMapping.toCommand(ClientScope.of(request, call.names()), ClientAddress.current());
             AssignmentFormats forms = AssignmentFormats.of(request);
+            // The name that an RDP client gives a gateway is not authenticated.
+            if (!request.getSignInToken().isEmpty() || !Caller.current().asksForAnybody()) {
+                calls.quotas().charge(Quota.ASSIGNMENTS, call.names().user(command.user()));
+            }
             return SecondFactorGate.admit(calls, call, request, () -> submit(call, command, request.getRequestId()))
                     .thenCompose(committed -> committed.reply() instanceof Queued queued
                             ? place(call, queued).thenApply(builder -> response(call, committed, builder))

@@ -19,6 +19,7 @@ import io.usher.core.model.security.SignInStatus;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.table.UserRecords;
+import io.usher.node.api.access.ActivityScope;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.access.SignInLookup;
 import io.usher.node.api.access.SignInScope;
@@ -89,9 +90,15 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         boolean isPortal = SignInScope.isPortal();
         calls.answer(observer, call -> {
             CreateSignIn full = command(call, request);
-            return call.read(Freshness.LINEARIZABLE, view -> view.featureLevel().covers(full.needs()))
-                    .thenCompose(isKept ->
-                            create(call, isKept.value() ? full : new CreateSignIn(full.tokenSha256(), full.claims())))
+            // A password that has been changed must reach the access record.
+            if (!full.passwordChanged()) {
+                calls.quotas()
+                        .chargeSignIn(
+                                call.names().user(full.claims().user()),
+                                full.source().orElseThrow().clientAddress());
+            }
+            return call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
+                    .thenCompose(level -> create(call, full.at(level.value())))
                     .thenApply(found -> CreateSignInResponse.newBuilder()
                             .setHeader(call.header(found))
                             .setSignIn(toProto(requireSame(required(found), full), isPortal))
@@ -120,14 +127,16 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                 checks.check("browser_secret", () -> SignInFields.browserSha256(request.getBrowserSecret()));
         Supplier<String> credential =
                 checks.check("credential", () -> SignInStatus.requireCredential(request.getCredential()));
-        return checks.result(() -> new CreateSignIn(
+        CreateSignIn command = checks.result(() -> new CreateSignIn(
                 token,
-                claims,
+                request.getPasswordExpired() ? claims.withExpiredPassword() : claims,
                 Optional.of(source.get()),
                 browser.get(),
                 credential.get(),
                 "",
                 SignInFields.account(request)));
+        String expired = request.getExpiredToken().isEmpty() ? "" : sha256("expired_token", request.getExpiredToken());
+        return request.getPasswordChanged() ? command.afterPasswordChange(expired) : command;
     }
 
     private CompletionStage<ReadResult<Optional<SignIn>>> create(Call call, CreateSignIn command) {
@@ -182,6 +191,9 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
 
     /** Below level 4 a hash is refused, as by the older brokers that the site may still have. */
     private CompletionStage<ReadResult<Optional<SignIn>>> find(Call call, GetSignInRequest request) {
+        if (request.getPasswordExpired()) {
+            return lookup.findForPasswordChange(call, sha256(request.getToken()));
+        }
         if (request.getTokenSha256().isEmpty()) {
             return lookup.find(call, sha256(request.getToken()));
         }
@@ -226,7 +238,9 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                     request.getUser(),
                     request.getUserContains());
             String part = NameForm.lowerCase(request.getUserContains());
-            return call.read(request.getConsistency(), view -> list(view, user, part, page))
+            return call.read(
+                            request.getConsistency(),
+                            ActivityScope.guarded("listing sign-ins", view -> list(view, user, part, page)))
                     .thenApply(found -> ListSignInsResponse.newBuilder()
                             .setHeader(call.header(found))
                             .addAllSignIns(found.value()
@@ -280,7 +294,11 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             UserName user = new FieldChecks()
                     .checkRequestId(request.getRequestId())
                     .required("user", () -> Names.user(request.getUser()));
-            return call.submit(new SignOutUser(user), request.getRequestId())
+            // A sign-out also forgets the groups by which an account is known to be staff.
+            return authorization
+                    .staff()
+                    .guard(call, "signing out a staff member", user)
+                    .thenCompose(allowed -> call.submit(new SignOutUser(user), request.getRequestId()))
                     .thenApply(committed -> SignOutUserResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .setEndedSignIns(((UserSignedOut) committed.reply()).signIns())

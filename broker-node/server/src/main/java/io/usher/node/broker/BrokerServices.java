@@ -14,6 +14,7 @@ import io.usher.node.api.SignInGrpc;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
 import io.usher.node.api.agent.BrokerAgents;
@@ -167,7 +168,7 @@ final class BrokerServices {
                 enrollment(calls),
                 sharedAddress(calls),
                 rotation.forClients(),
-                FactorKeyKeeper.serve(calls, factorKeys, parts, threads),
+                FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
                 new HostIdentityGrpc(calls),
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
@@ -327,6 +328,7 @@ final class BrokerServices {
                 new PrimaryCalls(control, new GrpcForwarder(replication::otherPrimary, parts.channels()));
         PrimaryCalls hereOnly = PrimaryCalls.hereOnly(control);
         SupportedLevels levels = new SupportedLevels(control.self(), BuildVersion.text(), others);
+        StaffAccounts staff = new StaffAccounts(settings.administrators());
         SignInAttempts attempts = new SignInAttempts(calls);
         return new BrokersAndSite(
                 joiningBrokers,
@@ -334,8 +336,8 @@ final class BrokerServices {
                 new BrokerGrpc(calls, watches, hereOnly, admissions, others),
                 new SiteGrpc(calls, new SiteUpgrade(anywhere, levels)),
                 new SiteGrpc(calls, new SiteUpgrade(hereOnly, levels)),
-                new SignInAttemptGrpc(calls, anywhere, attempts),
-                new SignInAttemptGrpc(calls, hereOnly, attempts));
+                new SignInAttemptGrpc(calls, anywhere, attempts, staff),
+                new SignInAttemptGrpc(calls, hereOnly, attempts, staff));
     }
 
     private PeerStatuses others() {

@@ -1,6 +1,7 @@
 package io.usher.node.broker;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.factor.SecondFactorGrpc;
 import io.usher.node.factor.FactorKeyFiles;
@@ -34,10 +35,14 @@ final class FactorKeyKeeper {
 
     /** Returns the service for second factors, and keeps its keys complete from now on. */
     static SecondFactorGrpc serve(
-            Calls calls, FactorKeyFiles files, BrokerServices.Foundation parts, BrokerThreads threads) {
+            Calls calls,
+            FactorKeyFiles files,
+            StaffAccounts staff,
+            BrokerServices.Foundation parts,
+            BrokerThreads threads) {
         FactorKeys keys = keys(files, parts, threads.disk());
         threads.repeat(TICK, new FactorKeyKeeper(calls, keys)::tick);
-        return new SecondFactorGrpc(calls, keys, threads.signing());
+        return new SecondFactorGrpc(calls, keys, staff, threads.signing());
     }
 
     private static FactorKeys keys(FactorKeyFiles files, BrokerServices.Foundation parts, Executor disk) {

@@ -13,18 +13,26 @@ import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RenewCertificate;
+import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.SignOutUser;
+import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.VerifySecondFactor;
+import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.factor.Credential;
 import io.usher.core.model.factor.FactorAttempt;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
+import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.host.ActionKind;
+import io.usher.core.model.host.ActionOrder;
+import io.usher.core.model.host.ActionTarget;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInFailure;
@@ -152,6 +160,57 @@ class DerivedEventsTest {
                         "SECOND_FACTOR_ADDED anna 192.0.2.1 totp",
                         "SECOND_FACTOR anna 192.0.2.1 totp",
                         "SECOND_FACTOR_FAILED anna 203.0.113.9 totp");
+    }
+
+    @Test
+    void aPasswordAloneIsNoSignIn() {
+        requireSecondFactor();
+        log.commit(signIn("anna"));
+        log.commit(exemption("192.0.2.1"));
+        log.commit(exemption("10.0.0.1"));
+        log.commit(exemption("10.0.0.1"));
+
+        assertThat(events())
+                .containsExactly(
+                        "SECOND_FACTOR_MISSING anna directory",
+                        "SECOND_FACTOR anna 10.0.0.1 network",
+                        "SIGN_IN anna directory",
+                        "SECOND_FACTOR anna 10.0.0.1 network");
+    }
+
+    @Test
+    void anExpiredPasswordLeadsToASignInOnlyOnceItIsChanged() {
+        requireSecondFactor();
+        SignInClaims anna = signIn("anna").claims();
+        log.commit(new CreateSignIn(TOKEN, anna.withExpiredPassword()));
+        log.commit(exemption("10.0.0.1"));
+        log.commit(new CreateSignIn("b".repeat(64), anna).afterPasswordChange(TOKEN));
+
+        assertThat(events())
+                .containsExactly(
+                        "SECOND_FACTOR_MISSING anna directory",
+                        "SECOND_FACTOR anna 10.0.0.1 network",
+                        "PASSWORD_CHANGED anna directory",
+                        "SIGN_IN anna directory");
+    }
+
+    private void requireSecondFactor() {
+        SecondFactorPolicy policy =
+                new SecondFactorPolicy(true, Optional.empty(), List.of(new AddressRange("10.0.0.0/8")), List.of());
+        log.commit(new UpdateSecuritySettings(Optional.empty(), SecuritySettings.DEFAULTS.with(policy)));
+    }
+
+    private static VerifySecondFactor exemption(String address) {
+        return new VerifySecondFactor(TOKEN, new FactorAttempt(FactorKind.NETWORK, address, 0, ""), address);
+    }
+
+    @Test
+    void aUserEndsTheirOwnSession() {
+        log.connect("anna", "desktop", "192.0.2.1");
+        SessionId session = log.view().sessionsOf(new UserName("anna")).get(0).id();
+        log.commit(new RequestActions(ActionTarget.of(session), ActionOrder.of(ActionKind.LOG_OFF), true));
+
+        assertThat(events()).endsWith("END_REQUESTED anna desktop h1 log-off");
     }
 
     @Test

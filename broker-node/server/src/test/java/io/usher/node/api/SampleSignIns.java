@@ -2,6 +2,7 @@ package io.usher.node.api;
 
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.factor.SecondFactorGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
@@ -20,7 +21,8 @@ public final class SampleSignIns {
     /** For the calls of staff, which need no key. */
     public static SecondFactorGrpc secondFactors(Calls calls) {
         FactorKeyFiles none = new FactorKeyFiles(Path.of("target", "no-storage"));
-        return new SecondFactorGrpc(calls, new FactorKeys(none, List::of, Runnable::run), Runnable::run);
+        return new SecondFactorGrpc(
+                calls, new FactorKeys(none, List::of, Runnable::run), new StaffAccounts(List.of()), Runnable::run);
     }
 
     public static SignInGrpc service(Calls calls) {
@@ -30,6 +32,7 @@ public final class SampleSignIns {
 
     /** Attempts at a broker that leads. */
     public static SignInAttemptGrpc attempts(Calls calls, FakeControl control) {
-        return new SignInAttemptGrpc(calls, PrimaryCalls.hereOnly(control), new SignInAttempts(calls));
+        return new SignInAttemptGrpc(
+                calls, PrimaryCalls.hereOnly(control), new SignInAttempts(calls), new StaffAccounts(List.of()));
     }
 }

@@ -2,6 +2,9 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
@@ -35,6 +38,35 @@ class SignedInUserTest extends SignedInSite {
         assertThat(logons.endOwnSession(request.build()).hasHeader()).isTrue();
         assertThat(refusalOf(PrepareLogonRequest.newBuilder().setSession(request.getSession())))
                 .isIn("SESSION_ENDING", "SESSION_NOT_FOUND");
+    }
+
+    @Test
+    void ownLogOffsStayOutOfTheAuditTrailAndAreLimited() {
+        broker.apply(new RaiseFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION));
+        EndOwnSessionRequest request = EndOwnSessionRequest.newBuilder()
+                .setSession(logon("vera", "lab").getSession())
+                .setSignInTokenSha256(signIn("vera", "lab-1"))
+                .setRequestId("again")
+                .build();
+        var latest = read(view -> view.security().latestAudit());
+
+        for (int i = 0; i < Quota.LOG_OFFS.burst(); i++) {
+            logons.endOwnSession(request);
+        }
+
+        assertThat(latest).isEqualTo(read(view -> view.security().latestAudit()));
+        assertThat(Errors.of(() -> logons.endOwnSession(request)).reason()).isEqualTo("TOO_MANY_REQUESTS");
+    }
+
+    @Test
+    void oneLaunchYieldsALimitedNumberOfLogons() {
+        PrepareLogonRequest.Builder request = logon("vera", "lab").setSignInTokenSha256(signIn("vera", "lab-1"));
+
+        for (int i = 0; i < Quota.LOGONS.burst(); i++) {
+            logons.prepareLogon(request.build());
+        }
+
+        assertThat(refusalOf(request)).isEqualTo("TOO_MANY_REQUESTS");
     }
 
     @Test

@@ -20,8 +20,10 @@ import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.EnrollSecondFactorRequest;
 import io.usher.proto.v1.FactorClient;
 import io.usher.proto.v1.GetCallerRequest;
+import io.usher.proto.v1.GetSecondFactorOptionsRequest;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GrantRoleRequest;
+import io.usher.proto.v1.ResetSecondFactorsRequest;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
@@ -210,6 +212,63 @@ class SecondFactorTest {
         assertThat(verify(client(token), nextCode(secret))).isTrue();
     }
 
+    @Test
+    void anExpiredPasswordIsChangedOnlyAfterTheFactorAndOpensNothingUntilThen() {
+        var signIns = SignInServiceGrpc.newBlockingStub(portal);
+        String expired = SignInToken.create();
+        GetSignInRequest mayChange = GetSignInRequest.newBuilder()
+                .setToken(expired)
+                .setPasswordExpired(true)
+                .build();
+        assertThat(refusalOf(request(expired, "hugo").setPasswordExpired(true))).isEqualTo(REQUIRED);
+        assertThat(Errors.of(() -> signIns.getSignIn(mayChange)).reason()).isEqualTo("SIGN_IN_NOT_FOUND");
+
+        enroll(expired);
+
+        assertThat(signIns.getSignIn(mayChange).getSignIn().getUser()).isEqualTo("hugo");
+        assertThat(Errors.of(() -> whoIs(expired)).reason()).isEqualTo("UNAUTHENTICATED");
+        assertThat(assign(portal, "hugo", expired, "192.0.2.1")).isEqualTo(REQUIRED);
+        assertThat(refusalOf(afterChange(expired, "ida"))).as("another user").isEqualTo(REQUIRED);
+        assertThat(signIns.createSignIn(afterChange(expired, "hugo").build()).hasSignIn())
+                .isTrue();
+        assertThat(refusalOf(afterChange(expired, "hugo"))).as("a second time").isEqualTo(REQUIRED);
+    }
+
+    @Test
+    void anOperatorsLinkIsVoidForAUserWhoTurnsOutToBeStaff() throws Exception {
+        var roles = RoleServiceGrpc.newBlockingStub(broker.administrator());
+        roles.grantRole(GrantRoleRequest.newBuilder()
+                .setIdentity("cn:olga")
+                .setRole(Role.ROLE_OPERATOR)
+                .build());
+        roles.grantRole(GrantRoleRequest.newBuilder()
+                .setIdentity("group:it")
+                .setRole(Role.ROLE_ADMIN)
+                .build());
+        Channel operator =
+                broker.connect(broker.certified("olga", SiteAuthority.USERS).path());
+
+        assertThat(mayEnrollAfterReset(operator, "jana", "sales")).isTrue();
+        assertThat(mayEnrollAfterReset(operator, "karl", "it")).isFalse();
+        assertThat(mayEnrollAfterReset(broker.administrator(), "karl", "it")).isTrue();
+    }
+
+    private boolean mayEnrollAfterReset(Channel staff, String user, String group) {
+        String link = "l".repeat(43);
+        SecondFactorServiceGrpc.newBlockingStub(staff)
+                .resetSecondFactors(ResetSecondFactorsRequest.newBuilder()
+                        .setUser(user)
+                        .setLinkSecret(link)
+                        .build());
+        CreateSignInRequest.Builder signIn = request(SignInToken.create(), user);
+        signIn.getSignInBuilder().addGroups(group);
+        assertThat(refusalOf(signIn)).isEqualTo(REQUIRED);
+        return factors.getSecondFactorOptions(GetSecondFactorOptionsRequest.newBuilder()
+                        .setClient(client(signIn.getToken()).setLinkSecret(link))
+                        .build())
+                .getMayEnroll();
+    }
+
     private void require(String exempt) {
         SiteServiceGrpc.newBlockingStub(broker.administrator())
                 .updateSecuritySettings(UpdateSecuritySettingsRequest.newBuilder()
@@ -220,12 +279,24 @@ class SecondFactorTest {
                         .build());
     }
 
+    private static CreateSignInRequest.Builder request(String token, String user) {
+        return CreateSignInRequest.newBuilder()
+                .setToken(token)
+                .setSignIn(SignIn.newBuilder().setUser(user).setMethod(SignIn.Method.METHOD_DIRECTORY));
+    }
+
+    private static CreateSignInRequest.Builder afterChange(String expired, String user) {
+        return request(SignInToken.create(), user).setPasswordChanged(true).setExpiredToken(expired);
+    }
+
+    private String refusalOf(CreateSignInRequest.Builder request) {
+        return Errors.of(() -> SignInServiceGrpc.newBlockingStub(portal).createSignIn(request.build()))
+                .reason();
+    }
+
     private void create(String token, String user) {
         SignInServiceGrpc.newBlockingStub(portal)
-                .createSignIn(CreateSignInRequest.newBuilder()
-                        .setToken(token)
-                        .setSignIn(SignIn.newBuilder().setUser(user).setMethod(SignIn.Method.METHOD_DIRECTORY))
-                        .build());
+                .createSignIn(request(token, user).build());
     }
 
     private String waiting(String user) {

@@ -40,7 +40,9 @@ record StrictSecurity(LocalBroker site) implements SetupStep {
                     UpdateSecuritySettingsRequest.newBuilder()
                             .setSecuritySettings(SecuritySettings.newBuilder()
                                     .setStrict(true)
-                                    .setVerifyAgentlessHosts(true))
+                                    .setVerifyAgentlessHosts(true)
+                                    .setGroupsFollowDomains(true)
+                                    .setRestrictAuditors(true))
                             .build());
         }
     }

@@ -30,7 +30,12 @@ public final class ReportCommand extends CommandGroup {
     static final class SignIns extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return List.of(Kind.KIND_SIGN_IN, Kind.KIND_SECOND_FACTOR, Kind.KIND_SIGN_OUT);
+            return List.of(
+                    Kind.KIND_SIGN_IN,
+                    Kind.KIND_SECOND_FACTOR,
+                    Kind.KIND_SECOND_FACTOR_MISSING,
+                    Kind.KIND_PASSWORD_CHANGED,
+                    Kind.KIND_SIGN_OUT);
         }
     }
 
@@ -65,6 +70,7 @@ public final class ReportCommand extends CommandGroup {
                     Kind.KIND_CONNECT,
                     Kind.KIND_DISCONNECT,
                     Kind.KIND_SESSION_END,
+                    Kind.KIND_END_REQUESTED,
                     Kind.KIND_SHADOW);
         }
     }

@@ -43,6 +43,8 @@ public final class SecurityCommand extends CommandGroup {
                     Column.of("SIGN-IN-LIFETIME", settings -> Wording.span(settings.getSignInLifetime())),
                     Column.of("IDLE-TIMEOUT", settings -> Wording.timeout(true, settings.getSignInIdleTimeout())),
                     Column.of("RECORD-DAYS", settings -> Integer.toString(settings.getAccessRecordRetentionDays())),
+                    Column.wide("GROUPS-FOLLOW-DOMAINS", settings -> yesOrNo(settings.getGroupsFollowDomains())),
+                    Column.wide("RESTRICT-AUDITORS", settings -> yesOrNo(settings.getRestrictAuditors())),
                     Column.wide("PORTAL-URL", SecuritySettings::getPortalUrl),
                     Column.of("SECOND-FACTOR", settings -> settings.getSecondFactorRequired() ? "required" : "off"),
                     Column.wide("ENROLL-UNTIL", settings -> Wording.time(settings.getEnrollEndTime())),
@@ -119,6 +121,18 @@ public final class SecurityCommand extends CommandGroup {
         private Optional<Integer> retention = Optional.empty();
 
         @Option(
+                names = "--groups-follow-domains",
+                negatable = true,
+                description = "Treat the domains of groups like those of users, also where that grants access.")
+        private Optional<Boolean> groupsFollowDomains = Optional.empty();
+
+        @Option(
+                names = "--restrict-auditors",
+                negatable = true,
+                description = "Show sign-ins and decisions only to auditors who also have the role reporter.")
+        private Optional<Boolean> restrictAuditors = Optional.empty();
+
+        @Option(
                 names = "--portal-url",
                 paramLabel = "URL",
                 description = "Address of the portal in the link of 'usher console', such as https://desk.example.net;"
@@ -140,6 +154,8 @@ public final class SecurityCommand extends CommandGroup {
                     .set("verify_agentless_hosts", verifyAgentlessHosts, settings::setVerifyAgentlessHosts)
                     .set("sign_in_lifetime", lifetime.map(Update::proto), settings::setSignInLifetime)
                     .set("sign_in_idle_timeout", idleTimeout.map(Update::proto), settings::setSignInIdleTimeout)
+                    .set("groups_follow_domains", groupsFollowDomains, settings::setGroupsFollowDomains)
+                    .set("restrict_auditors", restrictAuditors, settings::setRestrictAuditors)
                     .set("access_record_retention_days", retention, settings::setAccessRecordRetentionDays)
                     .set("portal_url", portalUrl.map(url -> url.replaceFirst("/$", "")), settings::setPortalUrl);
             secondFactor.addTo(fields, settings);

@@ -7,6 +7,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.RDN;
 import com.unboundid.ldap.sdk.ResultCode;
+import io.usher.core.model.security.NameForm;
 import io.usher.node.files.SecretFile;
 import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
 import io.usher.node.gateway.directory.DirectorySettings.SearchAccount;
@@ -38,7 +39,7 @@ final class PasswordCheck {
                 ? Optional.of(bindName(bind.template()))
                 : Optional.empty();
         Optional<String> current =
-                direct.isPresent() ? bind(direct.get(), password, newPassword) : Optional.of(password);
+                direct.isPresent() ? bindDirectly(direct.get(), password, newPassword, account) : Optional.of(password);
         if (current.isEmpty()) {
             return Optional.empty();
         }
@@ -60,6 +61,20 @@ final class PasswordCheck {
         }
         bindSearchAccount();
         return Optional.of(person(found.get(), isActiveDirectory));
+    }
+
+    private Optional<String> bindDirectly(String name, String password, String newPassword, Consumer<String> account)
+            throws LDAPException, DirectoryException, ExpiredPasswordException {
+        try {
+            return bind(name, password, newPassword);
+        } catch (ExpiredPasswordException e) {
+            if (e.isChangeable()) {
+                // The entry cannot be read yet. A spelling that the bind ignores must not pass for a user without a
+                // second factor.
+                account.accept(NameForm.spelling(Directory.withoutDomain(user)).replaceAll("\\s+", " "));
+            }
+            throw e;
+        }
     }
 
     /** Finds the person with the search account alone; empty if the account is gone, disabled or expired. */

@@ -18,7 +18,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 
 /** Has the site count attempts to sign in. Without the site's consent no password is checked. Thread-safe. */
 final class Attempts {
@@ -33,19 +32,23 @@ final class Attempts {
         this.replies = replies;
     }
 
-    /** Runs the check of a password if the limits allow it, and fails with a {@link PortalException} otherwise. */
-    Future<PasswordVerdict> limited(Exchange exchange, String user, Supplier<Future<PasswordVerdict>> check) {
-        String id = UUID.randomUUID().toString();
-        return begin(exchange, id, user)
-                .compose(wait -> wait.isZero() ? check.get() : Future.failedFuture(tooMany(exchange, wait)))
-                .compose(verdict -> {
-                    own.finish(
-                            id,
-                            verdict.isWrong(),
-                            Optional.of(verdict.account()).filter(account -> !account.isEmpty()));
-                    return finish(exchange, id, verdict.outcome(), verdict.account())
-                            .map(verdict);
-                });
+    /** @param isFactorFirst whether a second factor has to precede the change of an expired password */
+    record Attempt(String id, Duration delay, boolean isFactorFirst) {}
+
+    /** Fails with a {@link PortalException} unless the limits allow the check of a password. */
+    Future<Attempt> begin(Exchange exchange, String user) {
+        return ask(exchange, UUID.randomUUID().toString(), user)
+                .compose(attempt -> attempt.delay().isZero()
+                        ? Future.succeededFuture(attempt)
+                        : Future.failedFuture(tooMany(exchange, attempt.delay())));
+    }
+
+    /** Reports the verdict on a password, and returns it. */
+    Future<PasswordVerdict> checked(Exchange exchange, Attempt attempt, PasswordVerdict verdict) {
+        own.finish(
+                attempt.id(), verdict.isWrong(), Optional.of(verdict.account()).filter(account -> !account.isEmpty()));
+        return finish(exchange, attempt.id(), verdict.outcome(), verdict.account())
+                .map(verdict);
     }
 
     /** Reports a sign-in at the provider that has failed. */
@@ -53,7 +56,7 @@ final class Attempts {
         return finish(exchange, UUID.randomUUID().toString(), outcome, "");
     }
 
-    private Future<Duration> begin(Exchange exchange, String id, String user) {
+    private Future<Attempt> ask(Exchange exchange, String id, String user) {
         BeginSignInAttemptRequest request = BeginSignInAttemptRequest.newBuilder()
                 .setAttemptId(id)
                 .setUser(user)
@@ -61,9 +64,13 @@ final class Attempts {
                 .setBrowserSecret(BrowserCookie.of(exchange).orElse(""))
                 .build();
         return exchange.after(brokers.callAsync(SignInAttemptServiceGrpc.getBeginSignInAttemptMethod(), request))
-                .map(answer -> Duration.ofNanos(Durations.toNanos(answer.getRetryDelay())))
+                .map(answer -> new Attempt(
+                        id,
+                        Duration.ofNanos(Durations.toNanos(answer.getRetryDelay())),
+                        answer.getFactorBeforePasswordChange()))
                 .recover(cause -> isUnimplemented(cause)
-                        ? Future.succeededFuture(own.begin(id, user, exchange.client(), Optional.empty()))
+                        ? Future.succeededFuture(
+                                new Attempt(id, own.begin(id, user, exchange.client(), Optional.empty()), false))
                         : Future.failedFuture(cause));
     }
 

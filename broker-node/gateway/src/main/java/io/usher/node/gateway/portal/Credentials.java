@@ -16,10 +16,13 @@ record Credentials(String user, String password, String newPassword) {
 
     /** @throws PortalException if no account can have this name or these passwords */
     static Credentials of(Exchange exchange) {
+        return of(exchange, exchange.text("user").strip(), exchange.text("password"));
+    }
+
+    /** Takes only the new password from the request. */
+    static Credentials of(Exchange exchange, String user, String password) {
         Credentials typed = new Credentials(
-                exchange.text("user").strip(),
-                exchange.text("password"),
-                exchange.optionalText("newPassword").orElse(""));
+                user, password, exchange.optionalText("newPassword").orElse(""));
         if (!isTypable(typed.user) || !isTypable(typed.password)) {
             throw PortalException.wrongPassword();
         }
@@ -27,6 +30,10 @@ record Credentials(String user, String password, String newPassword) {
             throw PortalException.malformed("a new password of up to " + MAX_LENGTH + " printable characters");
         }
         return typed;
+    }
+
+    Credentials withoutNewPassword() {
+        return new Credentials(user, password, "");
     }
 
     static boolean isTypable(String text) {

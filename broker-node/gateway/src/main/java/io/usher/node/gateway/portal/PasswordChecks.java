@@ -69,7 +69,11 @@ final class PasswordChecks {
         } catch (ExpiredPasswordException e) {
             // With the person's own account the directory has not told its name, but has just shown that it exists.
             String name = Objects.requireNonNull(account.get());
-            return PasswordVerdict.expired(name.isEmpty() ? typed.user() : name, e.isChangeable(), e.refusal());
+            return PasswordVerdict.expired(
+                    SignIn.Method.METHOD_DIRECTORY,
+                    name.isEmpty() ? typed.user() : name,
+                    e.isChangeable(),
+                    e.refusal());
         } catch (DirectoryException e) {
             LOG.warn("directory password check failed: {}", e.getMessage());
             throw new PortalException(503, "directory_failed", "directory request failed; see the gateway log");
@@ -100,7 +104,8 @@ final class PasswordChecks {
                     .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT));
         }
         return host.getPasswordExpired()
-                ? PasswordVerdict.expired(host.getAccount(), true, host.getChangeRefusal())
+                ? PasswordVerdict.expired(
+                        SignIn.Method.METHOD_HOST_ACCOUNT, host.getAccount(), true, host.getChangeRefusal())
                 : PasswordVerdict.wrong(host.getAccount());
     }
 }

@@ -4,6 +4,7 @@ import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;
+import java.util.Optional;
 
 /**
  * The result of checking a password.
@@ -11,8 +12,14 @@ import io.vertx.core.Future;
  * @param outcome how the attempt counts
  * @param account the account that the typed name means; empty unless it is known to exist
  * @param person who may be signed in, or else the error for the browser
+ * @param changeableBy where the user can replace the password, if it is right and has expired
  */
-record PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> person) {
+record PasswordVerdict(
+        Outcome outcome, String account, Future<SignIn.Builder> person, Optional<SignIn.Method> changeableBy) {
+
+    private PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> person) {
+        this(outcome, account, person, Optional.empty());
+    }
 
     static PasswordVerdict accepted(SignIn.Builder person) {
         return new PasswordVerdict(Outcome.OUTCOME_ACCEPTED, person.getUser(), Future.succeededFuture(person));
@@ -24,7 +31,7 @@ record PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> p
     }
 
     /** @param refusal why the new password was not taken, for the user; empty if there was none */
-    static PasswordVerdict expired(String account, boolean isChangeable, String refusal) {
+    static PasswordVerdict expired(SignIn.Method method, String account, boolean isChangeable, String refusal) {
         PortalException answer;
         if (!isChangeable) {
             answer = new PortalException(403, "password_needs_reset", "an administrator has to reset the password");
@@ -33,7 +40,11 @@ record PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> p
         } else {
             answer = new PortalException(403, "new_password_refused", refusal);
         }
-        return new PasswordVerdict(Outcome.OUTCOME_PASSWORD_EXPIRED, account, Future.failedFuture(answer));
+        return new PasswordVerdict(
+                Outcome.OUTCOME_PASSWORD_EXPIRED,
+                account,
+                Future.failedFuture(answer),
+                isChangeable ? Optional.of(method) : Optional.empty());
     }
 
     static PasswordVerdict unavailable(Throwable cause) {

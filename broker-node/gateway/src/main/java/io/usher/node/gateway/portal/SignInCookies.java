@@ -123,8 +123,10 @@ final class SignInCookies {
                         .setAddress(exchange.client().getHostAddress()))
                 .addAllProviderClaims(providerClaims)
                 .build();
-        GetSignInRequest request =
-                GetSignInRequest.newBuilder().setToken(waiting.token()).build();
+        GetSignInRequest request = GetSignInRequest.newBuilder()
+                .setToken(waiting.token())
+                .setPasswordExpired(!waiting.secrets().expiredUser().isEmpty())
+                .build();
         return exchange.after(brokers.callAsync(SecondFactorServiceGrpc.getVerifySecondFactorMethod(), exemption))
                 .compose(verdict -> {
                     if (!verdict.getAccepted()) {
@@ -134,6 +136,25 @@ final class SignInCookies {
                     return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request));
                 })
                 .map(answer -> keep(exchange, new Visitor(waiting.token(), answer.getSignIn(), waiting.secrets())));
+    }
+
+    /** Finds a person who has typed an expired password and then shown a second factor. Not signed in yet. */
+    Future<Optional<Visitor>> findExpired(Exchange exchange) {
+        String[] parts = exchange.cookie(NAME).orElse("").split("\\.", 2);
+        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        GetSignInRequest request = GetSignInRequest.newBuilder()
+                .setToken(parts[0])
+                .setPasswordExpired(true)
+                .build();
+        return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
+                .map(answer -> Optional.of(visitor(parts[0], answer.getSignIn(), parts[1]))
+                        // Brokers of earlier releases return an ordinary sign-in.
+                        .filter(visitor -> !visitor.secrets().expiredUser().isEmpty()))
+                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
     }
 
     /** Returns the token in the cookie, whose sign-in may still wait for a second factor. */
@@ -179,11 +200,13 @@ final class SignInCookies {
 
     private static Visitor keep(Exchange exchange, Visitor visitor) {
         setCookie(exchange, visitor);
-        LOG.info(
-                "signed in client={} user='{}' by={}",
-                exchange.client().getHostAddress(),
-                visitor.user(),
-                visitor.signIn().getMethod());
+        if (visitor.secrets().expiredUser().isEmpty()) {
+            LOG.info(
+                    "signed in client={} user='{}' by={}",
+                    exchange.client().getHostAddress(),
+                    visitor.user(),
+                    visitor.signIn().getMethod());
+        }
         return visitor;
     }
 

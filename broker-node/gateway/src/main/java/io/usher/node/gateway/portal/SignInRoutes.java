@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.SignIn;
@@ -36,8 +37,7 @@ final class SignInRoutes {
     }
 
     void addTo(Router router) {
-        router.post("/api/visitor")
-                .handler(Replies.json(exchange -> cookies.find(exchange).map(this::describe)));
+        router.post("/api/visitor").handler(Replies.json(this::visitor));
         router.post("/api/sign-in").handler(Replies.json(this::signIn));
         router.post("/api/sign-in-link")
                 .handler(Replies.json(exchange -> cookies.adopt(exchange, exchange.text("token"))
@@ -53,18 +53,80 @@ final class SignInRoutes {
         return ways;
     }
 
+    private Future<JsonObject> visitor(Exchange exchange) {
+        return cookies.find(exchange)
+                .compose(found -> found.isPresent()
+                        ? Future.succeededFuture(describe(found))
+                        : cookies.findExpired(exchange)
+                                .map(expired -> expired.isPresent()
+                                        ? describe(found).put("passwordExpired", true)
+                                        : describe(found)));
+    }
+
     private Future<JsonObject> signIn(Exchange exchange) {
-        Credentials typed = Credentials.of(exchange);
-        return attempts.limited(exchange, typed.user(), () -> passwords.check(exchange, typed))
-                .compose(verdict -> counted(exchange, verdict))
-                .compose(person -> cookies.create(
-                        exchange,
-                        CreateSignInRequest.newBuilder().setSignIn(person),
-                        SignInSecrets.ofPassword(
-                                typed.newPassword().isEmpty() ? typed.password() : typed.newPassword()),
-                        person.getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : "",
-                        List.of()))
+        return expiredSignIn(exchange)
+                .compose(expired -> {
+                    // The second factor was shown for the name in the cookie, so it allows no change under another one.
+                    Credentials typed = expired.map(Visitor::secrets)
+                            .map(kept -> Credentials.of(exchange, kept.expiredUser(), kept.password()))
+                            .orElseGet(() -> Credentials.of(exchange));
+                    return attempts.begin(exchange, typed.user())
+                            .compose(attempt -> check(exchange, attempt, typed, expired));
+                })
                 .map(visitor -> describe(Optional.of(visitor)));
+    }
+
+    /**
+     * Finds the sign-in that a new password continues. After the page for the second factor, the request has no name.
+     */
+    private Future<Optional<Visitor>> expiredSignIn(Exchange exchange) {
+        if (exchange.optionalText("newPassword").orElse("").isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        Optional<String> user = exchange.optionalText("user").map(String::strip);
+        return cookies.findExpired(exchange)
+                .map(found -> user.isPresent()
+                        ? found.filter(
+                                expired -> expired.secrets().expiredUser().equals(user.get()))
+                        : Optional.of(found.orElseThrow(PortalException::signedOut)));
+    }
+
+    private Future<Visitor> check(
+            Exchange exchange, Attempts.Attempt attempt, Credentials typed, Optional<Visitor> expired) {
+        boolean lacksFactor = attempt.isFactorFirst() && expired.isEmpty();
+        Credentials allowed = lacksFactor ? typed.withoutNewPassword() : typed;
+        return passwords
+                .check(exchange, allowed)
+                .compose(verdict -> attempts.checked(exchange, attempt, verdict))
+                .compose(verdict -> lacksFactor && verdict.changeableBy().isPresent()
+                        ? requireFactor(exchange, allowed, verdict).map(verdict)
+                        : Future.succeededFuture(verdict))
+                .compose(verdict -> counted(exchange, verdict))
+                .compose(person -> create(exchange, person, allowed, expired));
+    }
+
+    /** Fails with the request for a second factor, unless the person is exempt. Sets the cookie in both cases. */
+    private Future<Visitor> requireFactor(Exchange exchange, Credentials typed, PasswordVerdict verdict) {
+        CreateSignInRequest.Builder request = CreateSignInRequest.newBuilder()
+                .setSignIn(SignIn.newBuilder()
+                        .setUser(verdict.account())
+                        .setMethod(verdict.changeableBy().orElseThrow()))
+                .setPasswordExpired(true);
+        return cookies.create(exchange, request, SignInSecrets.ofExpired(typed), "", List.of());
+    }
+
+    private Future<Visitor> create(
+            Exchange exchange, SignIn.Builder person, Credentials typed, Optional<Visitor> expired) {
+        boolean isChanged = !typed.newPassword().isEmpty();
+        return cookies.create(
+                exchange,
+                CreateSignInRequest.newBuilder()
+                        .setSignIn(person)
+                        .setPasswordChanged(isChanged)
+                        .setExpiredToken(expired.map(Visitor::token).orElse("")),
+                SignInSecrets.ofPassword(isChanged ? typed.newPassword() : typed.password()),
+                person.getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : "",
+                List.of());
     }
 
     private Future<SignIn.Builder> counted(Exchange exchange, PasswordVerdict verdict) {

@@ -7,9 +7,10 @@ import io.vertx.core.json.JsonObject;
  *
  * @param password for the logon at hosts; empty if the person typed none
  * @param idToken for signing out at the OpenID Connect provider; empty for none
+ * @param expiredUser the name that was typed with the password, if that has expired; otherwise empty
  */
-record SignInSecrets(String password, String idToken) {
-    static final SignInSecrets NONE = new SignInSecrets("", "");
+record SignInSecrets(String password, String idToken, String expiredUser) {
+    static final SignInSecrets NONE = new SignInSecrets("", "", "");
 
     /**
      * By default nginx fails a response whose headers exceed 4,096 bytes in total. Without its ID token a provider asks
@@ -18,21 +19,27 @@ record SignInSecrets(String password, String idToken) {
     private static final int LONGEST_ID_TOKEN = 1_900;
 
     static SignInSecrets ofPassword(String password) {
-        return new SignInSecrets(password, "");
+        return new SignInSecrets(password, "", "");
+    }
+
+    static SignInSecrets ofExpired(Credentials typed) {
+        return new SignInSecrets(typed.password(), "", typed.user());
     }
 
     static SignInSecrets ofIdToken(String idToken) {
-        return new SignInSecrets("", idToken.length() <= LONGEST_ID_TOKEN ? idToken : "");
+        return new SignInSecrets("", idToken.length() <= LONGEST_ID_TOKEN ? idToken : "", "");
     }
 
     static SignInSecrets of(JsonObject json) {
-        return new SignInSecrets(json.getString("password"), json.getString("idToken"));
+        return new SignInSecrets(
+                json.getString("password"), json.getString("idToken"), json.getString("expiredUser", ""));
     }
 
     /** Padded, so that the length of the cookie does not reveal the length of the password. */
     JsonObject json() {
-        return JsonObject.of(
+        JsonObject json = JsonObject.of(
                 "password", password, "idToken", idToken, "padding", " ".repeat(Math.floorMod(-password.length(), 64)));
+        return expiredUser.isEmpty() ? json : json.put("expiredUser", expiredUser);
     }
 
     @Override

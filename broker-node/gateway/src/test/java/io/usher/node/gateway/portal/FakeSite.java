@@ -74,6 +74,8 @@ final class FakeSite implements AutoCloseable {
     static final String PASSWORD = "correct hörse";
     static final String TICKET = "the-ticket";
     static final String LOCKED = "locked";
+    /** The user whose password has expired. */
+    static final String EXPIRED = "expired";
 
     final Map<String, SignIn> signIns = new ConcurrentHashMap<>();
     final List<AssignSessionRequest> assignments = new CopyOnWriteArrayList<>();
@@ -103,6 +105,7 @@ final class FakeSite implements AutoCloseable {
     /** Whether it counts attempts; brokers of earlier releases do not. */
     final AtomicBoolean countsAttempts = new AtomicBoolean();
 
+    final List<String> newPasswords = new CopyOnWriteArrayList<>();
     final List<BeginSignInAttemptRequest> begun = new CopyOnWriteArrayList<>();
     final List<FinishSignInAttemptRequest> finished = new CopyOnWriteArrayList<>();
     final List<GetSignInRequest> reads = new CopyOnWriteArrayList<>();
@@ -169,8 +172,12 @@ final class FakeSite implements AutoCloseable {
             if (areAgentsAway.get()) {
                 throw Status.FAILED_PRECONDITION.asRuntimeException();
             }
+            newPasswords.add(request.getNewPassword());
+            boolean isExpired = request.getUser().equals(EXPIRED)
+                    && request.getNewPassword().isEmpty();
             return CheckPasswordResponse.newBuilder()
-                    .setAccepted(request.getPassword().equals(PASSWORD))
+                    .setPasswordExpired(isExpired)
+                    .setAccepted(!isExpired && request.getPassword().equals(PASSWORD))
                     .setAccount(request.getUser())
                     .addGroups("staff")
                     .build();
@@ -184,7 +191,9 @@ final class FakeSite implements AutoCloseable {
                     ? BeginSignInAttemptResponse.newBuilder()
                             .setRetryDelay(Durations.fromMillis(89_500))
                             .build()
-                    : BeginSignInAttemptResponse.getDefaultInstance();
+                    : BeginSignInAttemptResponse.newBuilder()
+                            .setFactorBeforePasswordChange(true)
+                            .build();
         });
         serve(SignInAttemptServiceGrpc.getFinishSignInAttemptMethod(), request -> {
             finished.add(request);

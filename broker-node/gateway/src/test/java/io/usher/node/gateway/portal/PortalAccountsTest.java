@@ -175,6 +175,20 @@ class PortalAccountsTest {
     }
 
     @Test
+    void aHostGetsANewPasswordOnlyForTheUserWhomTheSiteHasLetPass() throws Exception {
+        portal.site.newPasswords.clear();
+        JsonObject change =
+                JsonObject.of("user", FakeSite.EXPIRED, "password", FakeSite.PASSWORD, "newPassword", "new");
+
+        String cookie = PortalFixture.cookie(portal.send(portal.post("/api/sign-in", "", change)), "usher");
+        portal.send(portal.post("/api/sign-in", cookie, change.copy().put("user", "another")));
+        HttpResponse<String> changed = portal.send(portal.post("/api/sign-in", cookie, change));
+
+        assertThat(portal.site.newPasswords).containsExactly("", "", "new");
+        assertThat(changed.statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void aRefusalOfTheProviderIsReported() throws Exception {
         portal.send(portal.request("/oidc/callback?error=access_denied").header("cookie", "__Host-usher-pending=x"));
 

@@ -120,6 +120,10 @@ public final class Authorization implements ServerInterceptor {
         return signIns.orElseThrow();
     }
 
+    public StaffAccounts staff() {
+        return new StaffAccounts(roles.administrators);
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

@@ -30,7 +30,7 @@ public final class CallerRoles {
     private static final Set<Role> OF_LOCAL_PEOPLE = Set.of(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.CLIENT);
 
     final Supplier<RoleTable> table;
-    private final List<IdentityPattern> administrators;
+    final List<IdentityPattern> administrators;
     private final Cache<Object, Known> known = memory();
 
     /** The roles of a caller by one role table; a new table makes the entry invalid. */

@@ -39,7 +39,7 @@ public final class SignInLookup {
     private final Predicate<X509Certificate> isOnRevocationList;
 
     /** As of the latest lookup, which precedes every use of a sign-in. */
-    private volatile boolean hostAccountsHaveRoles;
+    private volatile SecuritySettings latest = SecuritySettings.DEFAULTS.withStrict(true);
 
     SignInLookup(Calls calls, Predicate<X509Certificate> isOnRevocationList) {
         this.isOnRevocationList = isOnRevocationList;
@@ -76,6 +76,19 @@ public final class SignInLookup {
         return find(calls.open(), tokenSha256);
     }
 
+    /** Finds a sign-in whose expired password may be changed now. It counts for nothing else. */
+    public CompletionStage<ReadResult<Optional<SignIn>>> findForPasswordChange(Call call, String tokenSha256) {
+        return call.read(
+                Freshness.LINEARIZABLE,
+                view -> view.security()
+                        .signIn(tokenSha256)
+                        .filter(signIn -> signIn.claims().passwordExpired())
+                        .filter(signIn -> !signIn.under(view.securitySettings()).isOver(calls.logTime()))
+                        .filter(signIn -> view.security()
+                                .secondFactors()
+                                .isComplete(signIn, view.securitySettings().secondFactor())));
+    }
+
     /** Returns a check for each message of a stream. It never waits: an answer that is late counts for the next one. */
     BooleanSupplier hasEnded(SignIn signIn) {
         AtomicBoolean ended = new AtomicBoolean();
@@ -92,13 +105,13 @@ public final class SignInLookup {
     /** Returns the sign-in or link of a token unless it has ended. */
     public Optional<SignIn> live(BrokerView view, String tokenSha256) {
         SecuritySettings settings = view.securitySettings();
-        hostAccountsHaveRoles = !settings.strict() || settings.hostAccountRoles();
+        latest = settings;
         LogTime now = view.now().max(calls.logTime());
         return view.security()
                 .signIn(tokenSha256)
                 .map(signIn -> signIn.under(settings))
                 .filter(signIn -> !signIn.isOver(now))
-                .filter(view::hasSecondFactor)
+                .filter(view::isAuthenticated)
                 .filter(signIn -> !isRevoked(signIn.claims(), view.roles()));
     }
 
@@ -114,7 +127,8 @@ public final class SignInLookup {
 
     /** Root on any host can create any account and group there. */
     boolean mayHaveRoles(SignInClaims claims) {
-        return claims.method() != SignInMethod.HOST_ACCOUNT || hostAccountsHaveRoles;
+        SecuritySettings settings = latest;
+        return claims.method() != SignInMethod.HOST_ACCOUNT || !settings.strict() || settings.hostAccountRoles();
     }
 
     /** A bearer token may stand for a password alone, and nobody is there to type a code. */
@@ -132,18 +146,25 @@ public final class SignInLookup {
 
     /** Returns the identity of the person: that of the caller who signed in, or names of the kinds user and group. */
     Identity identity(SignInClaims claims) {
-        NameForm form = calls.names();
+
         List<String> groups = claims.groups().stream().map(GroupName::value).toList();
-        // The name with its domain, too, for roles that are granted to it where the site drops domains.
-        Stream<String> user =
-                Stream.of(form.user(claims.user()), form.group(claims.user().value()));
         List<String> names = claims.method() == SignInMethod.CALLER
                 ? claims.callerNames()
-                : Stream.concat(
-                                user.map(name -> "user:" + name),
-                                groups.stream().map(group -> "group:" + form.group(group)))
-                        .distinct()
-                        .toList();
+                : names(claims.user().value(), claims.groups(), calls.names(), latest);
         return new Identity(names, claims.user().value(), List.of(), groups);
+    }
+
+    /** Returns the names by which a portal's user gets roles: in the site's form, and also with their own domain. */
+    static List<String> names(String user, List<GroupName> groups, NameForm form, SecuritySettings settings) {
+        Stream<String> ofGroups = groups.stream()
+                .map(GroupName::value)
+                .flatMap(group -> settings.groupsFollowDomains()
+                        ? Stream.of(form.group(group), form.user(group))
+                        : Stream.of(form.group(group)));
+        return Stream.concat(
+                        Stream.of(form.user(user), form.group(user)).map(name -> "user:" + name),
+                        ofGroups.map(name -> "group:" + name))
+                .distinct()
+                .toList();
     }
 }

@@ -43,7 +43,8 @@ public final class HostHealthGrpc extends HostHealthServiceGrpc.HostHealthServic
     @Override
     public void reportLogon(ReportLogonRequest request, StreamObserver<ReportLogonResponse> observer) {
         Caller caller = Caller.current();
-        calls.answer(observer, call -> LogonReports.take(call, caller, HealthMapping.toCommand(request)));
+        calls.answer(
+                observer, call -> LogonReports.take(call, calls.quotas(), caller, HealthMapping.toCommand(request)));
     }
 
     @Override

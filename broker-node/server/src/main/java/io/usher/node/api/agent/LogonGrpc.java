@@ -3,6 +3,7 @@ package io.usher.node.api.agent;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.RecordLogon;
 import io.usher.core.command.Refusal.Detail;
+import io.usher.core.command.RequestActions;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.ResourceId;
@@ -14,6 +15,7 @@ import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.SignInLookup;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.RetryDelays;
@@ -22,6 +24,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.ActionMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.PoolMapping;
+import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
@@ -158,12 +161,22 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                             throw ApiException.of(
                                     ErrorReason.ERROR_REASON_SESSION_NOT_FOUND, new Detail("session", id.toString()));
                         }
-                        return call.submit(ActionMapping.toCommand(action), request.getRequestId());
+                        calls.quotas()
+                                .charge(
+                                        Quota.LOG_OFFS,
+                                        call.names().user(own.value().get().user()));
+                        return submitAsUser(call, ActionMapping.toCommand(action), request.getRequestId());
                     })
                     .thenApply(committed -> EndOwnSessionResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());
         });
+    }
+
+    private static CompletionStage<Committed> submitAsUser(Call call, RequestActions command, String requestId) {
+        return call.hasFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION)
+                .thenCompose(isSupported ->
+                        call.submit(new RequestActions(command.target(), command.order(), isSupported), requestId));
     }
 
     private CompletionStage<SignIn> signIn(Call call, String tokenSha256) {
@@ -193,6 +206,7 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                     .thenCompose(found -> {
                         LogonPermit permit = found.value();
                         Session session = permit.session(id);
+                        calls.quotas().charge(Quota.LOGONS, call.names().user(session.user()));
                         return AgentSearch.ask(
                                         brokers.get(),
                                         session.host(),

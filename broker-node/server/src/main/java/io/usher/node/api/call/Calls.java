@@ -29,6 +29,7 @@ public final class Calls {
     private final ApiSettings settings;
     private final InstantSource clock;
     private final ClockCheck clocks;
+    private final AccountQuotas quotas;
     private volatile boolean hasCaughtUp;
 
     /** What all services share. */
@@ -39,6 +40,7 @@ public final class Calls {
     /** The same with another clock. */
     public Calls(ReplicatedBroker broker, Headers headers, ApiSettings settings, InstantSource clock) {
         this.clock = clock;
+        this.quotas = new AccountQuotas(clock);
         this.clocks = new ClockCheck(clock, broker::currentLogTime);
         this.broker = broker;
         this.headers = headers;
@@ -130,6 +132,10 @@ public final class Calls {
     /** Returns what this broker knows about wrong clocks. */
     public ClockCheck clocks() {
         return clocks;
+    }
+
+    public AccountQuotas quotas() {
+        return quotas;
     }
 
     public Headers headers() {

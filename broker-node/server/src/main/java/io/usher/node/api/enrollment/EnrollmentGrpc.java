@@ -49,9 +49,9 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
         this.calls = calls;
         this.directory = directory;
         this.site = site;
-        this.enrollments = new Enrollments(site, clock);
+        this.enrollments = new Enrollments(site, clock, calls.quotas());
         this.revocations = new CertificateRevocation(calls.clocks());
-        this.renewals = new Renewals(clock);
+        this.renewals = new Renewals(clock, calls.quotas());
     }
 
     private SiteAuthority authority() {

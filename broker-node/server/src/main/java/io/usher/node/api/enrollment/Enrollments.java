@@ -15,6 +15,8 @@ import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.ClientAddress;
+import io.usher.node.api.call.AccountQuotas;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
@@ -47,9 +49,11 @@ final class Enrollments {
 
     private final OwnSite site;
     private final Clock clock;
+    private final AccountQuotas quotas;
     private final JoinAttemptLimit wrong = new JoinAttemptLimit();
 
-    Enrollments(OwnSite site, Clock clock) {
+    Enrollments(OwnSite site, Clock clock, AccountQuotas quotas) {
+        this.quotas = quotas;
         this.site = site;
         this.clock = clock;
     }
@@ -82,6 +86,10 @@ final class Enrollments {
         }
         if (token.get().isOver(known.now())) {
             throw ApiException.of(Refusal.of(RefusalReason.JOIN_TOKEN_EXPIRED, "token", presented.id()));
+        }
+        if (token.get().isUsedUp()) {
+            // Only the log can tell the repetition of an interrupted join from another use.
+            quotas.charge(Quota.CERTIFICATES, "join-token:" + presented.id());
         }
         return token.get();
     }

@@ -11,6 +11,8 @@ import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.VerifiedCertificate;
+import io.usher.node.api.call.AccountQuotas;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
@@ -41,8 +43,10 @@ import java.util.concurrent.CompletionStage;
 final class Renewals {
 
     private final Clock clock;
+    private final AccountQuotas quotas;
 
-    Renewals(Clock clock) {
+    Renewals(Clock clock, AccountQuotas quotas) {
+        this.quotas = quotas;
         this.clock = clock;
     }
 
@@ -69,6 +73,9 @@ final class Renewals {
                 new LogTime(Authority.issuedAt(shown).toEpochMilli()),
                 JoinRequest.sha256(key),
                 ClientAddress.current());
+        if (command.purpose() == JoinPurpose.USER && !isExpired) {
+            quotas.charge(Quota.CERTIFICATES, "cn:" + command.name());
+        }
         return agree(call, command, isExpired).thenApply(agreed -> {
             Issued issued = agreed.permit().issue(authority, key, holder, Purpose.CLIENT);
             return RenewCertificateResponse.newBuilder()

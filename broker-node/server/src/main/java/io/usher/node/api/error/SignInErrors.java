@@ -2,6 +2,7 @@ package io.usher.node.api.error;
 
 import io.grpc.Status.Code;
 import io.usher.node.api.error.ErrorTable.Row;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,6 +19,11 @@ final class SignInErrors {
                         Code.NOT_FOUND,
                         "the sign-in has ended, or belongs to another site; sign in again",
                         Optional.empty()),
+                "TOO_MANY_REQUESTS",
+                new Row(
+                        Code.RESOURCE_EXHAUSTED,
+                        "this account has made too many requests; nothing was done, try again later",
+                        Optional.of(Duration.ofSeconds(10))),
                 "ACCOUNT_MISMATCH",
                 new Row(
                         Code.FAILED_PRECONDITION,

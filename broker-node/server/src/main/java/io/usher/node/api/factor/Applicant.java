@@ -2,6 +2,7 @@ package io.usher.node.api.factor;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.factor.Credential;
+import io.usher.core.model.factor.EnrollmentLink;
 import io.usher.core.model.factor.Factor;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.SecondFactorPolicy;
@@ -9,6 +10,7 @@ import io.usher.core.model.factor.UserFactors;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.factor.FactorView;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.replication.Freshness;
@@ -31,15 +33,15 @@ record Applicant(
         boolean mayEnroll) {
 
     /** Reads linearizably: the previous step may have gone through another broker. */
-    static CompletionStage<ReadResult<Applicant>> read(Call call, Browser browser, LogTime now) {
-        return call.read(Freshness.LINEARIZABLE, view -> find(view, browser, now))
+    static CompletionStage<ReadResult<Applicant>> read(Call call, Browser browser, StaffAccounts staff, LogTime now) {
+        return call.read(Freshness.LINEARIZABLE, view -> find(view, browser, staff, now))
                 .thenApply(found -> new ReadResult<>(
                         found.applied(),
                         found.time(),
                         found.value().orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_SIGN_IN_NOT_FOUND))));
     }
 
-    private static Optional<Applicant> find(BrokerView view, Browser browser, LogTime now) {
+    private static Optional<Applicant> find(BrokerView view, Browser browser, StaffAccounts staff, LogTime now) {
         FactorView factors = view.security().secondFactors();
         SecondFactorPolicy policy = view.securitySettings().secondFactor();
         return view.security()
@@ -51,7 +53,19 @@ record Applicant(
                         factors.of(signIn).challenge(),
                         policy,
                         factors.isComplete(signIn, policy),
-                        factors.mayEnroll(signIn, browser.linkSha256(), policy, now)));
+                        factors.mayEnroll(signIn, browser.linkSha256(), policy, now)
+                                && !isLinkVoid(view, signIn, staff)));
+    }
+
+    /** At the reset, the site may not have known the groups that this sign-in has brought. */
+    private static boolean isLinkVoid(BrokerView view, SignIn signIn, StaffAccounts staff) {
+        return view.security()
+                        .secondFactors()
+                        .of(signIn.user())
+                        .flatMap(UserFactors::link)
+                        .filter(EnrollmentLink::excludesStaff)
+                        .isPresent()
+                && staff.isStaff(view, signIn.user());
     }
 
     Optional<Credential> totp() {

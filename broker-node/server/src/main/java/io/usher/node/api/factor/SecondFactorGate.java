@@ -51,7 +51,7 @@ public final class SecondFactorGate {
                                 .filter(signIn ->
                                         !signIn.under(view.securitySettings()).isOver(now)
                                                 && view.names().isSame(signIn.user(), user))
-                                .filter(view::hasSecondFactor))
+                                .filter(view::isAuthenticated))
                 .thenCompose(found -> {
                     if (found.value().isEmpty()) {
                         throw required();
@@ -73,7 +73,7 @@ public final class SecondFactorGate {
                         Freshness.LINEARIZABLE,
                         view -> view.security()
                                 .signIn(tokenSha256)
-                                .map(view::hasSecondFactor)
+                                .map(view::isAuthenticated)
                                 .orElse(true))
                 .thenAccept(isComplete -> {
                     if (!isComplete.value()) {

@@ -7,6 +7,7 @@ import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.VerifySecondFactor;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.factor.UserFactors;
@@ -14,10 +15,13 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.factor.FactorView;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
+import io.usher.node.api.caller.AccessTable;
+import io.usher.node.api.caller.Caller;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.Names;
@@ -52,15 +56,25 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
 
     private final Calls calls;
     private final FactorChecks checks;
+    private final StaffAccounts staff;
 
     /** @param worker verifies passkeys */
-    public SecondFactorGrpc(Calls calls, FactorKeys keys, Executor worker) {
+    public SecondFactorGrpc(Calls calls, FactorKeys keys, StaffAccounts staff, Executor worker) {
+        this.staff = staff;
         this.calls = calls;
         this.checks = new FactorChecks(keys, calls.clock(), worker);
     }
 
     private CompletionStage<ReadResult<Applicant>> read(Call call, Browser browser) {
-        return Applicant.read(call, browser, calls.logTime());
+        return Applicant.read(call, browser, staff, calls.logTime());
+    }
+
+    /** For a step that writes to the log, which a password alone can cause. */
+    private CompletionStage<ReadResult<Applicant>> readAndCharge(Call call, Browser browser) {
+        return read(call, browser).thenApply(found -> {
+            calls.quotas().chargeSignIn(call.names().user(found.value().signIn().user()), browser.address());
+            return found;
+        });
     }
 
     @Override
@@ -94,7 +108,7 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
                 throw InvalidFieldsException.of("purpose", "must be set to a known value");
             }
             CreateChallengeResponse.Builder response = CreateChallengeResponse.newBuilder();
-            return read(call, browser)
+            return readAndCharge(call, browser)
                     .thenCompose(found -> checks.challenge(found.value(), browser, purpose, response))
                     .thenCompose(challenge -> call.submit(new ChallengeSignIn(browser.tokenSha256(), challenge), ""))
                     .thenApply(committed ->
@@ -108,7 +122,7 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
         calls.answer(observer, call -> {
             Browser browser = Browser.of(request.getClient());
             FactorChecks.requireOne(request.getCode(), request.getPasskey());
-            return read(call, browser)
+            return readAndCharge(call, browser)
                     .thenCompose(found -> checks.attempt(found.value(), browser, request))
                     .thenCompose(attempt -> call.submit(
                             new VerifySecondFactor(browser.tokenSha256(), attempt, browser.address()),
@@ -126,7 +140,7 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
         calls.answer(observer, call -> {
             Browser browser = Browser.of(request.getClient());
             FactorChecks.requireOne(request.getCode(), request.getPasskey());
-            return read(call, browser).thenCompose(found -> {
+            return readAndCharge(call, browser).thenCompose(found -> {
                 found.value().requireMayEnroll();
                 return checks.newFactor(found.value(), browser, request)
                         .thenCompose(factor -> factor.isPresent()
@@ -202,9 +216,12 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
                 fields.violate("link_secret", "must be 32 random bytes in base64url, without padding");
             }
             UserName user = fields.required("user", () -> Names.user(request.getUser()));
-            return call.submit(
-                            new ResetSecondFactors(user, SignInToken.sha256(request.getLinkSecret())),
-                            request.getRequestId())
+            String link = SignInToken.sha256(request.getLinkSecret());
+            boolean isOperator = !Caller.current().hasAny(AccessTable.ADMINISTRATORS);
+            return staff.guard(call, "resetting the second factors of a staff member", user)
+                    .thenCompose(allowed -> call.hasFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION))
+                    .thenCompose(isSupported -> call.submit(
+                            new ResetSecondFactors(user, link, isOperator && isSupported), request.getRequestId()))
                     .thenApply(committed -> ResetSecondFactorsResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());

@@ -10,6 +10,8 @@ import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.call.AccountQuotas;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;
 import io.usher.node.api.caller.Caller;
@@ -48,15 +50,30 @@ public final class LogonReports {
 
     private LogonReports() {}
 
-    public static CompletionStage<ReportLogonResponse> take(Call call, Caller caller, ReportLogon report) {
+    public static CompletionStage<ReportLogonResponse> take(
+            Call call, AccountQuotas quotas, Caller caller, ReportLogon report) {
         return call.read(Freshness.LINEARIZABLE, view -> Subject.of(view, report.session()))
-                .thenCompose(found -> commit(call, caller, report, found.value()))
-                .thenCompose(done -> report.outcome() == LogonOutcome.SUCCEEDED
-                        ? CompletableFuture.completedFuture(ReportLogonResponse.getDefaultInstance())
-                        : await(call, report, Freshness.LINEARIZABLE, Deadline.after(MAX_WAIT)));
+                .thenCompose(found -> {
+                    Subject subject = found.value();
+                    requireOwn(call, caller, report, subject);
+                    if (subject.session().isPresent()
+                            && !quotas.tryCharge(
+                                    Quota.LOGON_REPORTS,
+                                    subject.session().get().grant().fence().toString())) {
+                        // A user can repeat a report at will. That must neither write to the log nor keep calls open.
+                        return respond(call, report, Duration.ZERO);
+                    }
+                    return commit(call, caller, report, subject).thenCompose(done -> respond(call, report, MAX_WAIT));
+                });
     }
 
-    private static CompletionStage<Void> commit(Call call, Caller caller, ReportLogon report, Subject subject) {
+    private static CompletionStage<ReportLogonResponse> respond(Call call, ReportLogon report, Duration maxWait) {
+        return report.outcome() == LogonOutcome.SUCCEEDED
+                ? CompletableFuture.completedFuture(ReportLogonResponse.getDefaultInstance())
+                : await(call, report, Freshness.LINEARIZABLE, Deadline.after(maxWait));
+    }
+
+    private static void requireOwn(Call call, Caller caller, ReportLogon report, Subject subject) {
         if (subject.session()
                 .filter(session -> !caller.mayActFor(session.user(), call.names()))
                 .isPresent()) {
@@ -64,6 +81,9 @@ public final class LogonReports {
                     ErrorReason.ERROR_REASON_SESSION_NOT_FOUND,
                     new Detail("session", report.session().toString()));
         }
+    }
+
+    private static CompletionStage<Void> commit(Call call, Caller caller, ReportLogon report, Subject subject) {
         Optional<ReportLogon> command = credible(report, caller, subject)
                 .filter(found ->
                         subject.session().isPresent() && subject.level().covers(found.needs()));

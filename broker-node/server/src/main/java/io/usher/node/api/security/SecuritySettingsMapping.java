@@ -41,7 +41,9 @@ final class SecuritySettingsMapping {
                 retention.get(),
                 portalUrl.get(),
                 secondFactor.get(),
-                given.getVerifyAgentlessHosts());
+                given.getVerifyAgentlessHosts(),
+                given.getGroupsFollowDomains(),
+                given.getRestrictAuditors());
     }
 
     static io.usher.proto.v1.SecuritySettings toProto(Site site) {
@@ -51,6 +53,8 @@ final class SecuritySettingsMapping {
                 .setName("securitySettings")
                 .setEtag(site.changed().toString())
                 .setStrict(settings.strict())
+                .setGroupsFollowDomains(settings.groupsFollowDomains())
+                .setRestrictAuditors(settings.restrictAuditors())
                 .setHostAccountRoles(settings.hostAccountRoles())
                 .setSignInLifetime(Times.of(settings.signInLifetime()))
                 .setSignInIdleTimeout(Times.of(settings.signInIdleTimeout()))

@@ -38,6 +38,7 @@ public final class SecurityWarnings {
                     + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"
                     + " ones, and then 'usher role revoke portal ou:gateways'");
         }
+        warnings.addAll(new AccountWarnings(view).warnings());
         poolsWithMixedTransfers(view)
                 .forEach(pool -> warnings.add("the resources of pool " + pool + " block different"
                         + " transfers, so users can bypass a block through another resource; give them the same"

@@ -3,11 +3,14 @@ package io.usher.node.api.signin;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.UnlockSignIn;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.security.UserName;
+import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.caller.CallOrigin;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.Times;
@@ -21,6 +24,7 @@ import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.UnlockSignInRequest;
 import io.usher.proto.v1.UnlockSignInResponse;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,8 +35,10 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
     private final Calls calls;
     private final PrimaryCalls primary;
     private final SignInAttempts attempts;
+    private final StaffAccounts staff;
 
-    public SignInAttemptGrpc(Calls calls, PrimaryCalls primary, SignInAttempts attempts) {
+    public SignInAttemptGrpc(Calls calls, PrimaryCalls primary, SignInAttempts attempts, StaffAccounts staff) {
+        this.staff = staff;
         this.calls = calls;
         this.primary = primary;
         this.attempts = attempts;
@@ -52,13 +58,22 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
                     call,
                     SignInAttemptServiceGrpc.getBeginSignInAttemptMethod(),
                     request,
-                    control -> attempts.begin(call, id, typed, source, browser)
-                            .thenApply(wait -> wait.isZero()
-                                    ? BeginSignInAttemptResponse.getDefaultInstance()
-                                    : BeginSignInAttemptResponse.newBuilder()
-                                            .setRetryDelay(Times.of(wait))
-                                            .build()));
+                    control -> attempts.begin(call, id, typed, source, browser).thenCompose(wait -> begun(call, wait)));
         });
+    }
+
+    private static CompletionStage<BeginSignInAttemptResponse> begun(Call call, Duration wait) {
+        BeginSignInAttemptResponse.Builder response = BeginSignInAttemptResponse.newBuilder();
+        if (!wait.isZero()) {
+            return CompletableFuture.completedFuture(
+                    response.setRetryDelay(Times.of(wait)).build());
+        }
+        return call.read(
+                        Freshness.LINEARIZABLE,
+                        view -> view.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION)
+                                && view.securitySettings().secondFactor().required())
+                .thenApply(isNeeded ->
+                        response.setFactorBeforePasswordChange(isNeeded.value()).build());
     }
 
     @Override
@@ -84,20 +99,28 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
             UserName user = new FieldChecks()
                     .checkRequestId(request.getRequestId())
                     .required("user", () -> Names.user(request.getUser()));
-            return primary.serve(
-                    call,
-                    SignInAttemptServiceGrpc.getUnlockSignInMethod(),
-                    request,
-                    control -> audited(call, new UnlockSignIn(user, request.getNewAccount()), request.getRequestId())
-                            .thenApply(header -> {
-                                if (!request.getValidateOnly()) {
-                                    attempts.unlock(user);
-                                }
-                                return UnlockSignInResponse.newBuilder()
-                                        .setHeader(header)
-                                        .build();
-                            }));
+            // The broker that passed a call on has checked its caller.
+            return request.getNewAccount() && CallOrigin.passedOn().isEmpty()
+                    ? staff.guard(call, "linking a staff member to a new account", user)
+                            .thenCompose(allowed -> unlock(call, user, request))
+                    : unlock(call, user, request);
         });
+    }
+
+    private CompletionStage<UnlockSignInResponse> unlock(Call call, UserName user, UnlockSignInRequest request) {
+        return primary.serve(
+                call,
+                SignInAttemptServiceGrpc.getUnlockSignInMethod(),
+                request,
+                control -> audited(call, new UnlockSignIn(user, request.getNewAccount()), request.getRequestId())
+                        .thenApply(header -> {
+                            if (!request.getValidateOnly()) {
+                                attempts.unlock(user);
+                            }
+                            return UnlockSignInResponse.newBuilder()
+                                    .setHeader(header)
+                                    .build();
+                        }));
     }
 
     /** The limits apply at every feature level, so unlocking works even where the log cannot record it. */

@@ -38,7 +38,7 @@ public record SignInUse(Calls calls) {
      * @return the credential if the caller has to check the account now; otherwise empty
      */
     public CompletionStage<String> record(SignIn signIn, boolean isUse, boolean canCheck) {
-        if (signIn.status().isEmpty()) {
+        if (signIn.status().isEmpty() || signIn.claims().passwordExpired()) {
             return CompletableFuture.completedFuture("");
         }
         SignInStatus status = signIn.status().get();

@@ -38,7 +38,7 @@ final class FactorSamples {
                     List.of(new Factor(PASSKEY, 7, new LogTime(1_234))),
                     5,
                     new LogTime(31_234),
-                    Optional.of(new EnrollmentLink(LINK, new LogTime(259_201_234))))),
+                    Optional.of(new EnrollmentLink(LINK, new LogTime(259_201_234), false)))),
             List.of(new SignInFactor(
                     SignInSamples.SIGN_IN.id(),
                     "Y2hhbGxlbmdl",

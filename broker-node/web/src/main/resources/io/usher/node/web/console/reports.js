@@ -21,7 +21,11 @@ const REPORTS = {
   users: { label: "Totals by user", by: "user" },
   resources: { label: "Totals by resource", by: "resource" },
   hosts: { label: "Totals by host", by: "host" },
-  "sign-ins": { label: "Sign-ins", kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR", "KIND_SIGN_OUT"] },
+  "sign-ins": {
+    label: "Sign-ins",
+    kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR", "KIND_SECOND_FACTOR_MISSING", "KIND_PASSWORD_CHANGED",
+      "KIND_SIGN_OUT"]
+  },
   failures: {
     label: "Failures",
     kinds: ["KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_ENROLLMENT_REFUSED",
@@ -29,7 +33,8 @@ const REPORTS = {
   },
   usage: {
     label: "Usage",
-    kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END", "KIND_SHADOW"]
+    kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END", "KIND_SHADOW",
+      "KIND_END_REQUESTED"]
   },
   shadowing: { label: "Watching and control", kinds: ["KIND_SHADOW"] },
   events: { label: "All events", kinds: [] }

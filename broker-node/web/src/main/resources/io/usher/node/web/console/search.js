@@ -1,4 +1,5 @@
 // Finds users, sessions, hosts and decisions by a name or an id.
+import { askActivity } from "./activity.js";
 import { ask, present } from "./api.js";
 import { PAGE as SHOWN } from "./paging.js";
 import { readSessions } from "./session-rows.js";
@@ -51,12 +52,13 @@ async function findNamed(sought) {
   if (SESSION.test(sought)) {
     const name = `sessions/${id(sought)}`;
     const [found, why] = await Promise.all([
-      present(ask("SessionService/GetSession", { name })), present(ask("DecisionService/ExplainDecision", { name }))
+      present(ask("SessionService/GetSession", { name })),
+      present(askActivity("DecisionService/ExplainDecision", { name }))
     ]);
     return { sought, sessions: found ? [found.session] : [], waiting: [], decisions: [], decision: why?.decision };
   }
   if (DECISION.test(sought)) {
-    const why = await present(ask("DecisionService/ExplainDecision", { name: `decisions/${id(sought)}` }));
+    const why = await present(askActivity("DecisionService/ExplainDecision", { name: `decisions/${id(sought)}` }));
     return { sought, sessions: [], waiting: [], decisions: [], decision: why?.decision };
   }
   return null;
@@ -78,7 +80,7 @@ async function latestDecisions(user) {
   let latest = [];
   let failed = [];
   for (let page = 0; page < MOST_PAGES; page++) {
-    const listed = await ask("DecisionService/ListDecisions", { user, pageSize: PAGE, pageToken });
+    const listed = await askActivity("DecisionService/ListDecisions", { user, pageSize: PAGE, pageToken });
     latest = [...latest, ...listed.decisions].slice(-LATEST);
     failed = [...failed, ...listed.decisions.filter(({ launchFailure }) => launchFailure.fence)].slice(-LATEST);
     pageToken = listed.nextPageToken;

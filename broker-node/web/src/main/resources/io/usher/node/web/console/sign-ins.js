@@ -1,4 +1,5 @@
 // The part of a user's page that answers "why can't I get in?": sign-ins, and the attempts of the last week.
+import { askActivity } from "./activity.js";
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { offer } from "./dialog.js";
@@ -8,7 +9,7 @@ import { clock, isolated, plain } from "./words.js";
 
 /** @typedef {{ method: string, clientAddress: string, gateway: string, createTime: number }} SignIn */
 /** @typedef {import("./report-rows.js").AccessEvent} AccessEvent */
-/** @typedef {{ signIns: SignIn[], events?: AccessEvent[], shadowed?: AccessEvent[] }} Attempts */
+/** @typedef {{ signIns: SignIn[], isHidden?: boolean, events?: AccessEvent[], shadowed?: AccessEvent[] }} Attempts */
 
 const WEEK = 7 * 24 * 3_600_000;
 const LATEST = 10;
@@ -27,12 +28,12 @@ const COLUMNS = [
  * @returns {Promise<Attempts>}
  */
 export async function readSignIns(user) {
-  const [{ signIns }, events, shadowed] = await Promise.all([
-    ask("SignInService/ListSignIns", { user, pageSize: LATEST }),
-    latestEvents({ user, kinds: ["KIND_SIGN_IN", ...FAILURES] }, WEEK, LATEST),
+  const [{ signIns, isHidden }, events, shadowed] = await Promise.all([
+    askActivity("SignInService/ListSignIns", { user, pageSize: LATEST }),
+    latestEvents({ user, kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", ...FAILURES] }, WEEK, LATEST),
     latestEvents({ user, kinds: ["KIND_SHADOW"] }, WEEK, LATEST)
   ]);
-  return { signIns, events, shadowed };
+  return { signIns, isHidden, events, shadowed };
 }
 
 /**
@@ -76,12 +77,12 @@ function withoutRecord(failure) {
  * @param {Attempts} attempts
  * @param {string} user
  */
-export function signInCard({ signIns, events }, user) {
+export function signInCard({ signIns, isHidden, events }, user) {
   const columns = EVENT_COLUMNS.filter(({ head }) => head !== "User" && head !== "Host");
   return card("Sign-ins",
     signIns.length > 0
       ? table("Current sign-ins", COLUMNS, signIns, (/** @type {SignIn} */ one) => `${signIns.indexOf(one)}`)
-      : remark("Not signed in at a portal."),
+      : remark(isHidden ? "To see sign-ins and decisions you need the role reporter." : "Not signed in at a portal."),
     element("h3", null, "Latest attempts, within 7 days"),
     events?.length
       ? table("Attempts", columns, events, (/** @type {AccessEvent} */ { position }) => position)

@@ -1,4 +1,5 @@
 // Users and hosts whose names have the search text in them.
+import { askActivity } from "./activity.js";
 import { link } from "./address.js";
 import { ask } from "./api.js";
 import { bdi, card, element, remark, table } from "./dom.js";
@@ -18,7 +19,7 @@ export async function readSimilar(sought) {
   const text = sought.toLowerCase();
   const [{ sessions }, { signIns }, { hosts }] = await Promise.all([
     readSessions({ userContains: text }, 100),
-    ask("SignInService/ListSignIns", { userContains: text, pageSize: 100 }),
+    askActivity("SignInService/ListSignIns", { userContains: text, pageSize: 100 }),
     text.length > MAX_HOST_ID ? { hosts: [] } : ask("HostService/ListHosts", { idContains: text, pageSize: MOST + 1 })
   ]);
   const users = [...new Set([...sessions, ...signIns].map(({ user }) => String(user)))].sort();

@@ -12,7 +12,7 @@ export class Refusal extends Error {
 
   // Whether asking again may help without anybody doing anything.
   get isTemporary() {
-    return this.code === "unreachable" || this.code === "unavailable";
+    return this.code === "unreachable" || this.code === "unavailable" || this.code === "too_many_requests";
   }
 }
 

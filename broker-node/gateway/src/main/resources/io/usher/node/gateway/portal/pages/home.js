@@ -3,7 +3,7 @@ import { Refusal, call } from "./api.js";
 import { refreshBranding, setTitle, showMessage } from "./branding.js";
 import { byId, element } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
-import { signInWithPassword } from "./new-password.js";
+import { replacePassword, signInWithPassword } from "./new-password.js";
 import { withFailover } from "./retry.js";
 import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
 import { favourites, showMenu } from "./tile-menu.js";
@@ -158,6 +158,9 @@ async function start() {
     tell();
   }
   await show(found);
+  if (found.passwordExpired) {
+    await show(await replacePassword({}));
+  }
 }
 
 function refresh() {

@@ -1,5 +1,5 @@
 // Signing in with a password that turns out to have expired.
-import { Refusal } from "./api.js";
+import { Refusal, call } from "./api.js";
 import { required } from "./elements.js";
 import { withFailover } from "./retry.js";
 import { text } from "./texts.js";
@@ -17,8 +17,17 @@ export async function signInWithPassword(credentials) {
       throw error;
     }
   }
+  return replacePassword(credentials);
+}
+
+/**
+ * Asks for a new password, and signs in with it. Resolves with the gateway's answer.
+ * @param {{ user?: string, password?: string }} credentials none after a second factor: the cookie has them
+ */
+export async function replacePassword(credentials) {
   const [signIn, change] = [required("password-form"), /** @type {HTMLFormElement} */ (required("change-form"))];
   [signIn.hidden, change.hidden] = [true, false];
+  required("cancel-change").onclick = cancel;
   try {
     return await changePassword(change, credentials);
   } finally {
@@ -28,8 +37,23 @@ export async function signInWithPassword(credentials) {
 }
 
 /**
+ * Ends the sign-in that waits for the new password, or the next person at this browser could choose it.
+ * @param {Event} event
+ */
+async function cancel(event) {
+  event.preventDefault();
+  try {
+    if ((await call("visitor")).passwordExpired) {
+      await call("factor/cancel");
+    }
+  } finally {
+    location.replace("./");
+  }
+}
+
+/**
  * @param {HTMLFormElement} form
- * @param {{ user: string, password: string }} credentials
+ * @param {{ user?: string, password?: string }} credentials
  */
 async function changePassword(form, credentials) {
   for (let problem = ""; ;) {
