@@ -9,6 +9,7 @@ import { changePassword } from "./new-password-steps.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
 import { loseTheAddress, resizeWithoutBrokers } from "./portal-failover-steps.mjs";
 import { getHelp } from "./portal-help-steps.mjs";
+import { leaveIdle } from "./portal-idle-steps.mjs";
 import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
 import { signIn, site, step, until, visit } from "./portal-steps.mjs";
 import {
@@ -163,6 +164,7 @@ async function comeBack(address, { page, shell }) {
 }
 
 async function disconnects(browser) {
+  await change("pool update desktops --idle-timeout=1h", "pool update desktops --idle-timeout=never");
   const { page: first, shell } = await openDesktop(browser);
   const page = await first.context().newPage();
   page.setDefaultTimeout(90_000);
@@ -182,6 +184,8 @@ async function disconnects(browser) {
     await page.getByRole("button", { name: "Reconnect" }).click();
     await assertSameDesktop(page, shell);
   });
+  await leaveIdle(page);
+  await assertSameDesktop(page, shell);
   await step("she logs off on a host that is slow to report it, and gets no new desktop", async () => {
     const late = (route) => route.fulfill({ json: { state: "disconnected", started: true } });
     await page.route("**/api/launch-state", late);

@@ -40,7 +40,8 @@ const site = { pools, folders: [{ name: "folders/writing" }], rules: [] };
 const rule = { name: "notificationRules/full", measure: "MEASURE_SEATS", pool: "", above: 90, holdTime: 300 };
 
 // As api.js reads it. Without an etag for the second change.
-const lab = { ...listedPools.find(({ name }) => name === "pools/lab"), lingerTimeout: null, disconnectedTimeout: null };
+const lab = { ...listedPools.find(({ name }) => name === "pools/lab"), lingerTimeout: null, disconnectedTimeout: null,
+  idleTimeout: null };
 const inherited = { maxSessionsPerHost: 250, disconnectedTimeout: 0, lingerTimeout: 0 };
 const timedLab = { ...lab, etag: "", maxSessionsPerHost: 7, disconnectedTimeout: 28800, lingerTimeout: 0 };
 
@@ -119,6 +120,7 @@ const FORMS = [
   [editBranding({ ...unbranded, logo: "data:", color: "#0b5394" }), { logo: "", color: "" }],
   [editPool(lab, inherited), {
     description: AWKWARD, method: "BALANCING_METHOD_WEIGHTED", maxSessionsPerHost: "7", minOpenHosts: "1",
+    idleTimeout: "30m",
     disconnectedTimeout: "8 h", lingerTimeout: "never", oneSessionPerUser: false, userSessionLimit: "3",
     sessionSharing: true
   }],
