@@ -261,6 +261,12 @@
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
+      <dependency>
+        <groupId>io.usher</groupId>
+        <artifactId>usher-gateway</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
 
       <dependency>
         <groupId>ch.qos.logback</groupId>

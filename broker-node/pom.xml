@@ -57,6 +57,12 @@
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
+      <artifactId>usher-gateway</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
       <artifactId>usher-common</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

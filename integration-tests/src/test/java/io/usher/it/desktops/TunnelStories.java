@@ -97,6 +97,19 @@ class TunnelStories {
                 .allSatisfy(log -> assertThat(log).content().doesNotContain(PortalClient.token(file)));
     }
 
+    @Test
+    void aSignOutClosesTheTunnelAndKeepsTheDesktop() throws Exception {
+        DesktopClient window = open("signed-out", lab.downloadRdpFile(ALICE, lab.gateway()));
+        String session = site.awaitSession(ALICE, Session.State.STATE_ACTIVE).getName();
+        String desktop = awaitDesktop();
+
+        new CommandLine(lab.cluster().endpoints()).run("sign-out", ALICE.name(), "--yes");
+
+        window.awaitEnd(LIMIT);
+        site.awaitState(session, Session.State.STATE_DISCONNECTED);
+        assertThat(host.desktopOf(ALICE)).contains(desktop);
+    }
+
     /** Returns the port of a relay that reads its route anew for each connection. */
     private static int startSharedAddress(Workspace workspace, Path route) {
         int port = FreePorts.next(1);

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,6 +36,7 @@ public final class LocalReplicatedBroker implements ReplicatedBroker {
     private volatile Optional<Supplier<ReplicationException>> failure = Optional.empty();
     private volatile boolean losesReplies;
     private LogObserver observer = LogObserver.NONE;
+    private Consumer<Command> onSubmit = command -> {};
     private boolean holds;
     private int linearizableReads;
     private final List<Runnable> held = new ArrayList<>();
@@ -131,11 +133,17 @@ public final class LocalReplicatedBroker implements ReplicatedBroker {
         if (failure.isPresent()) {
             return CompletableFuture.failedFuture(failure.get().get());
         }
+        onSubmit.accept(submission.command());
         Outcome outcome = apply(submission.command(), submission.request(), submission.origin());
         return losesReplies
                 ? CompletableFuture.failedFuture(
                         new ReplicationException(ReplicationException.Meaning.OUTCOME_UNKNOWN, "for a test"))
                 : CompletableFuture.completedFuture(new Committed(outcome.position(), outcome.time(), outcome.reply()));
+    }
+
+    /** Shows a listener what calls submit from now on. */
+    public synchronized void onSubmit(Consumer<Command> listener) {
+        onSubmit = listener;
     }
 
     /** Shows the commands from now on to an observer. */

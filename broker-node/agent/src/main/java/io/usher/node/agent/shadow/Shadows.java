@@ -27,7 +27,7 @@ public final class Shadows {
     private final List<Shadow> shadows = new ArrayList<>();
 
     /** @param program returns the command that runs {@code share-screen} on a desktop */
-    Shadows(Function<ObservedSession, List<String>> program, BootClock clock) {
+    public Shadows(Function<ObservedSession, List<String>> program, BootClock clock) {
         this.program = program;
         this.clock = clock;
     }

@@ -29,8 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "sign-out",
         description = {
             "Sign a user out of every portal and the console, and discard the groups recorded at sign-in.",
-            "Desktops in browser tabs are disconnected. The user's sessions keep running:"
-                    + " 'usher session end' ends them."
+            "Tabs and tunnels are disconnected. The user's sessions keep running:" + " 'usher session end' ends them."
         },
         footer = {"  usher sign-out alice --yes", "  usher sign-out alice --all --yes"})
 public final class SignOutCommand extends DestructiveCommand {
@@ -41,7 +40,7 @@ public final class SignOutCommand extends DestructiveCommand {
     @Option(
             names = "--all",
             description = "Also revoke the user's certificates, whose name must be spelled exactly like USER, and"
-                    + " disconnect the user's RDP clients. For administrators.")
+                    + " disconnect all of the user's RDP clients. For administrators.")
     private boolean all;
 
     @Override

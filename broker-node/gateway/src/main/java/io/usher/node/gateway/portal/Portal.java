@@ -44,7 +44,7 @@ public final class Portal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Portal.class);
 
     /** From the first byte of a request to its last. Enough for the largest one at 40 kbit/s. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     /** For a client to read a response, such as the RDP client's code on a slow line. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
     /** The page has its RDP client send half of this at most. */

@@ -20,10 +20,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +29,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
@@ -81,7 +76,7 @@ class DesktopSocketTest {
     @Test
     @Tag("slow")
     void theHostGetsTheTypedPasswordAndASignOutEndsTheDesktop() throws Exception {
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
             byte[] first =
@@ -98,7 +93,7 @@ class DesktopSocketTest {
     void aOneTimePasswordReplacesTheTypedOne() throws Exception {
         portal.site.oneTimePassword.set("usher-once-1");
         portal.site.logons.clear();
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
 
@@ -114,7 +109,7 @@ class DesktopSocketTest {
         portal.site.hostName.set("win1");
         Session.Builder session = Session.newBuilder().setFence("7").setTicketRedeemed(true);
         portal.site.session.set(session.setState(Session.State.STATE_ACTIVE).build());
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
             assertThat(host.getInputStream().read()).isNotNegative();
@@ -141,7 +136,7 @@ class DesktopSocketTest {
         JsonObject typed = JsonObject.of("password", "of the lab", "launch", portal.launch(cookie));
         cookie += "; "
                 + PortalFixture.cookie(portal.send(portal.post("/api/host-password", cookie, typed)), "usher-host");
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
             assertThat(host.getInputStream().readNBytes(BrowserBytes.sequence().length()))
@@ -149,7 +144,7 @@ class DesktopSocketTest {
         }
 
         portal.site.session.set(Session.newBuilder().setPool("pools/other").build());
-        Tab other = launch();
+        TabClient other = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             assertThat(other.reason).succeedsWithin(TIMEOUT).isEqualTo("host_password_needed");
             assertThat(host.getInputStream().read()).isEqualTo(-1);
@@ -171,7 +166,7 @@ class DesktopSocketTest {
 
     @Test
     void onlyAHostThatAcceptsNoConnectionIsReportedAsUnreachable() throws Exception {
-        Tab closed = launch();
+        TabClient closed = launch();
         portal.host.accept().close();
         assertThat(closed.reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
         assertThat(portal.site.reports).isEmpty();
@@ -187,7 +182,7 @@ class DesktopSocketTest {
     @CsvSource({"UNSPECIFIED, false", "UNTRUSTED, true", "KERBEROS_ONLY, true", "KERBEROS_ONLY, false"})
     void anUnverifiedHostGetsNeitherPasswordNorNtlm(String verdict, boolean nla) throws Exception {
         portal.site.distrust(Verdict.valueOf("VERDICT_" + verdict));
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(nla ? NLA : CONFIRM))) {
             assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_certificate");
             assertThat(host.getInputStream().read()).isEqualTo(-1);
@@ -196,8 +191,8 @@ class DesktopSocketTest {
 
     @Test
     void aPasswordThatNlaHasRefusedIsNotSentAgainAndAnotherOneIs() throws Exception {
-        Tab first = launch();
-        Tab second;
+        TabClient first = launch();
+        TabClient second;
         SSLSocket waiting;
         try (SSLSocket host = secured(door(NLA))) {
             FakeNlaHost.awaitProof(host);
@@ -212,7 +207,7 @@ class DesktopSocketTest {
                 portal.send(portal.post("/api/windows-password", cookie, JsonObject.of("password", "of Windows"))),
                 "usher-windows");
         cookie += "; " + typed;
-        Tab third = launch();
+        TabClient third = launch();
         try (SSLSocket host = secured(door(NLA))) {
             PublicKey key = host.getSession().getLocalCertificates()[0].getPublicKey();
             assertThat(new FakeNlaHost(new WindowsAccount("", "alice"), "of Windows", key).accept(host))
@@ -231,7 +226,7 @@ class DesktopSocketTest {
         "0xC000005E, nla_failed"
     })
     void thePageLearnsWhyWindowsHasRefused(long status, String reason) throws Exception {
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(NLA))) {
             FakeNlaHost.refuse(host, (int) status);
 
@@ -243,7 +238,7 @@ class DesktopSocketTest {
     void tlsSessionsForNlaAreNotResumed() throws Exception {
         Set<ByteString> sessions = new HashSet<>();
         for (int connection = 0; connection < 2; connection++) {
-            Tab tab = launch();
+            TabClient tab = launch();
             try (SSLSocket host = (SSLSocket) portal.tls.getSocketFactory().createSocket(door(NLA), null, true)) {
                 host.setEnabledProtocols(new String[] {"TLSv1.2"});
                 FakeNlaHost.refuse(host, 0xC0000234);
@@ -257,7 +252,7 @@ class DesktopSocketTest {
 
     @Test
     void aHostWithoutTlsIsLeftToAProgram() throws Exception {
-        Tab tab = launch();
+        TabClient tab = launch();
 
         try (Socket door = door(NO_TLS)) {
             assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_needs_client");
@@ -269,7 +264,7 @@ class DesktopSocketTest {
     @Tag("slow")
     void aBrowserThatDoesNotReadHoldsTheHostUpAndLosesNothing() throws Exception {
         AtomicLong all = new AtomicLong(96 << 20);
-        Tab tab = launch();
+        TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
             tab.connect();
             tab.isReading.set(false);
@@ -293,7 +288,7 @@ class DesktopSocketTest {
 
     @Test
     void aLaunchOfAnotherSignInLeadsNowhere() throws Exception {
-        Tab tab = new Tab(portal.origin, cookie);
+        TabClient tab = new TabClient(portal.browser, portal.port, portal.origin, cookie);
 
         tab.send(BrowserBytes.request(portal.launch(portal.cookieOf("bob"))));
 
@@ -302,13 +297,14 @@ class DesktopSocketTest {
 
     @Test
     void pagesOfOtherSitesAndStrangersGetNoSocket() {
-        assertThatThrownBy(() -> new Tab("https://elsewhere.example", cookie))
+        assertThatThrownBy(() -> new TabClient(portal.browser, portal.port, "https://elsewhere.example", cookie))
                 .hasCauseInstanceOf(WebSocketHandshakeException.class);
-        assertThatThrownBy(() -> new Tab(portal.origin, "a=b")).hasCauseInstanceOf(WebSocketHandshakeException.class);
+        assertThatThrownBy(() -> new TabClient(portal.browser, portal.port, portal.origin, "a=b"))
+                .hasCauseInstanceOf(WebSocketHandshakeException.class);
     }
 
-    private Tab launch() throws IOException, InterruptedException {
-        Tab tab = new Tab(portal.origin, cookie);
+    private TabClient launch() throws IOException, InterruptedException {
+        TabClient tab = new TabClient(portal.browser, portal.port, portal.origin, cookie);
         tab.send(BrowserBytes.request(portal.launch(cookie)));
         return tab;
     }
@@ -337,54 +333,6 @@ class DesktopSocketTest {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private final class Tab implements WebSocket.Listener {
-        final CompletableFuture<String> reason = new CompletableFuture<>();
-        final AtomicLong received = new AtomicLong();
-        final AtomicBoolean isReading = new AtomicBoolean(true);
-        final WebSocket socket;
-
-        private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
-
-        Tab(String origin, String cookie) {
-            socket = portal.browser
-                    .newWebSocketBuilder()
-                    .header("origin", origin)
-                    .header("cookie", cookie)
-                    .buildAsync(URI.create("wss://127.0.0.1:" + portal.port + "/api/desktop"), this)
-                    .join();
-        }
-
-        void send(byte[] message) {
-            socket.sendBinary(ByteBuffer.wrap(message), true).join();
-        }
-
-        void connect() {
-            assertThat(answered).succeedsWithin(TIMEOUT);
-            send(BrowserBytes.sequence().getBytes());
-        }
-
-        @Override
-        public CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
-            received.addAndGet(data.remaining());
-            if (last) {
-                answered.complete(true);
-            }
-            if (isReading.get()) {
-                from.request(1);
-            }
-            return CompletableFuture.completedFuture(true);
-        }
-
-        @Override
-        public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
-            if (!text.isEmpty()) {
-                reason.complete(text.toString());
-            }
-            from.request(1);
-            return CompletableFuture.completedFuture(true);
         }
     }
 }

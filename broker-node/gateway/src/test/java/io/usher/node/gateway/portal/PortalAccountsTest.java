@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
-import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
-import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.Attribute;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
@@ -43,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class PortalAccountsTest {
-    private static final String BASE = "dc=example";
+    private static final String BASE = MemoryDirectory.BASE;
     private static final Duration TIMEOUT = Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS);
 
     private final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
@@ -66,19 +64,8 @@ class PortalAccountsTest {
     }
 
     private String startDirectory(SSLContext tls) throws IOException {
-        try {
-            InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig(BASE);
-            config.setSchema(null);
-            config.addAdditionalBindCredentials("cn=usher", "secret");
-            config.setListenerConfigs(InMemoryListenerConfig.createLDAPSConfig(
-                    "ldaps", InetAddress.getLoopbackAddress(), 0, tls.getServerSocketFactory(), null));
-            directory = new InMemoryDirectoryServer(config);
-            directory.add(new Entry(BASE, new Attribute("objectClass", "domain")));
-            directory.startListening();
-            return "ldaps://127.0.0.1:" + directory.getListenPort();
-        } catch (LDAPException e) {
-            throw new IOException(e);
-        }
+        directory = MemoryDirectory.start(tls);
+        return "ldaps://127.0.0.1:" + directory.getListenPort();
     }
 
     /** It only refreshes, and each token only once. */

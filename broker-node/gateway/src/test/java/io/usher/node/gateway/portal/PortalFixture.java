@@ -3,12 +3,6 @@ package io.usher.node.gateway.portal;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfiguration;
 import io.usher.node.gateway.process.GatewayProcess;
-import io.usher.node.pki.Authority;
-import io.usher.node.pki.Credentials;
-import io.usher.node.pki.Holder;
-import io.usher.node.pki.PemFiles;
-import io.usher.node.pki.Purpose;
-import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,15 +15,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /** A gateway with a portal over TLS, a site of fakes behind it, and a browser before it. */
 final class PortalFixture implements AutoCloseable {
@@ -38,7 +27,7 @@ final class PortalFixture implements AutoCloseable {
     final ServerSocket host = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     final FakeSite site = new FakeSite("127.0.0.1:" + host.getLocalPort());
     /** Shows and trusts the one certificate that portal and host have. */
-    final SSLContext tls = SSLContext.getInstance("TLS");
+    final SSLContext tls;
 
     final int port = FreePorts.next(1);
     final String origin = "https://127.0.0.1:" + port;
@@ -57,21 +46,9 @@ final class PortalFixture implements AutoCloseable {
     }
 
     PortalFixture(Path folder, MoreSettings more) throws IOException, GeneralSecurityException {
-        Authority authority = Authority.create("test", Instant.now(), Duration.ofDays(1));
-        Credentials server = authority.issue(
-                new Holder("portal", List.of(), List.of("127.0.0.1")),
-                Purpose.SERVER,
-                Instant.now(),
-                Duration.ofDays(1));
-        PemFiles.write(folder, "portal", server);
-        PemFiles.writeCertificate(
-                folder.resolve("ca.crt"), authority.credentials().certificate());
-        tls.init(
-                new KeyManager[] {ReloadedTls.key(folder.resolve("portal.crt"), folder.resolve("portal.key"))},
-                new TrustManager[] {ReloadedTls.trust(folder.resolve("ca.crt"))},
-                null);
-        fingerprint =
-                MessageDigest.getInstance("SHA-256").digest(server.certificate().getEncoded());
+        LoopbackTls own = new LoopbackTls(folder);
+        tls = own.context;
+        fingerprint = own.fingerprint;
         host.setSoTimeout(TIMEOUT_MILLIS);
         browser = HttpClient.newBuilder().sslContext(tls).build();
         Path file = Files.writeString(

@@ -156,6 +156,11 @@ public final class TunnelClient implements Closeable {
         send(ClientBytes.data(FirstPacket.offeringTls("Cookie: mstshash=alice")));
     }
 
+    /** Waits for the next packet, and returns false if the gateway has closed the tunnel instead. */
+    public boolean skipPacket() throws IOException {
+        return next().isPresent();
+    }
+
     @Override
     public void close() throws IOException {
         out.close();

@@ -1,0 +1,129 @@
+package io.usher.node.gateway.portal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.base.Splitter;
+import com.unboundid.ldap.sdk.LDAPException;
+import io.usher.node.gateway.portal.AccessPaths.Connection;
+import io.usher.node.gateway.portal.AccessPaths.Way;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Crosses the ways to a desktop with the reasons to end or refuse access, and expects what the table in the manual
+ * says. Each reason has its own site, so that they all wait for the periodic checks together.
+ */
+@Tag("slow")
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AccessRulesTest {
+    private enum Reason {
+        RULE("An access rule denies the user, or the helper loses the role"),
+        SECOND_FACTOR("A second factor becomes required"),
+        DISABLED_ACCOUNT("The account is disabled in the directory"),
+        SIGN_OUT("`usher sign-out`"),
+        SIGN_OUT_ALL("`usher sign-out --all`"),
+        IDLE_TIMEOUT("The pool's idle timeout");
+
+        private final String row;
+
+        Reason(String row) {
+            this.row = row;
+        }
+    }
+
+    private final List<AccessPaths> sites = new ArrayList<>();
+    private final List<List<Connection>> connections = new ArrayList<>();
+
+    @BeforeAll
+    void connectEveryWayAndApplyTheReasons(@TempDir Path folder) throws Exception {
+        for (Reason reason : Reason.values()) {
+            AccessPaths paths = new AccessPaths(Files.createDirectory(folder.resolve(reason.name())));
+            sites.add(paths);
+            List<Connection> open = new ArrayList<>();
+            for (Way way : Way.values()) {
+                open.add(paths.connect(way).orElseThrow(() -> new AssertionError(way + " was refused")));
+            }
+            EnumSet.complementOf(EnumSet.of(Way.SHARING)).forEach(way -> paths.site.awaitDesktop(way.user()));
+            assertThat(open).noneMatch(connection -> connection.end().isDone());
+            connections.add(open);
+            apply(reason, paths.site);
+        }
+    }
+
+    private static void apply(Reason reason, MemorySite site) throws LDAPException {
+        List<String> users = Stream.of(Way.values()).map(Way::user).toList();
+        switch (reason) {
+            case RULE -> {
+                site.broker.usher("resource update desk --default-rule=deny");
+                site.broker.usher("role revoke operator user:sharing --yes");
+            }
+            case SECOND_FACTOR -> site.broker.usher("security update --second-factor=required");
+            case DISABLED_ACCOUNT -> {
+                for (String user : users) {
+                    site.disableAccount(user);
+                }
+                site.broker.elapse(Duration.ofMinutes(5));
+            }
+            case SIGN_OUT -> users.forEach(user -> site.broker.usher("sign-out --yes " + user));
+            case SIGN_OUT_ALL -> users.forEach(user -> site.broker.usher("sign-out --all --yes " + user));
+            case IDLE_TIMEOUT -> site.broker.usher("pool update office --idle-timeout=10s");
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        sites.parallelStream().forEach(AccessPaths::close);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyWayDoesWhatTheManualSays(Reason reason) throws Exception {
+        int site = List.of(Reason.values()).indexOf(reason);
+        List<String> expected = documented(reason);
+
+        await().atMost(MemorySite.LIMIT)
+                .untilAsserted(() -> assertThat(connections.get(site))
+                        .as("open connections of " + List.of(Way.values()))
+                        .map(connection -> connection.end().isDone() ? "ends" : "stays")
+                        .isEqualTo(expected.stream()
+                                .map(cell -> cell.replaceAll(",.*", ""))
+                                .toList()));
+
+        List<String> again = new ArrayList<>();
+        for (Way way : Way.values()) {
+            again.add(sites.get(site).connect(way).isPresent() ? "admitted" : "refused");
+        }
+        assertThat(again)
+                .as("new connections of " + List.of(Way.values()))
+                .isEqualTo(expected.stream()
+                        .map(cell -> cell.replaceAll(".*, ", ""))
+                        .toList());
+    }
+
+    private static List<String> documented(Reason reason) throws IOException {
+        return Files.readAllLines(Path.of("docs/security.md")).stream()
+                .filter(line -> line.startsWith("| " + reason.row + " |"))
+                .flatMap(line -> Splitter.on('|')
+                        .trimResults()
+                        .omitEmptyStrings()
+                        .splitToStream(line)
+                        .skip(1))
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package io.usher.node.gateway.portal;
+
+import static org.awaitility.Awaitility.await;
+
+import com.unboundid.ldap.listener.InMemoryDirectoryServer;
+import com.unboundid.ldap.sdk.Attribute;
+import com.unboundid.ldap.sdk.Entry;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.Modification;
+import com.unboundid.ldap.sdk.ModificationType;
+import io.usher.client.SiteClient;
+import io.usher.node.config.option.Sources;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.gateway.config.GatewayConfiguration;
+import io.usher.node.wire.FreePorts;
+import io.usher.proto.v1.ListSessionsRequest;
+import io.usher.proto.v1.SessionServiceGrpc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** A strict site in this process: a broker, a directory, and the resource "desk" on a host of the pool "office". */
+final class MemorySite implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofSeconds(90);
+    static final String PASSWORD = "correct horse";
+
+    final LoopbackTls tls;
+    final MemoryBroker broker;
+    final ScriptedHost host;
+    final SiteClient client;
+    private final InMemoryDirectoryServer directory;
+    private final Path folder;
+
+    MemorySite(Path folder) throws IOException, GeneralSecurityException {
+        this.folder = folder;
+        tls = new LoopbackTls(folder);
+        directory = MemoryDirectory.start(tls.context);
+        broker = new MemoryBroker(folder);
+        broker.usher("security update --strict");
+        broker.usher("pool create office");
+        broker.usher("resource create desk --pool=office");
+        host = new ScriptedHost(folder, tls, broker.address());
+        client = SiteClient.to(broker.address()).timeout(LIMIT).build();
+    }
+
+    /** Returns the configuration of a gateway with further lines. Its OpenID Connect provider is down. */
+    GatewayConfig gateway(String more) throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "secret");
+        String yaml = """
+                brokers: ['%s']
+                sign-in:
+                  host-accounts: false
+                  oidc: {issuer: 'http://127.0.0.1:%d', client-id: usher}
+                  directory:
+                    {servers: ['ldaps://127.0.0.1:%d'], ca: %s/ca.crt, base: %s, account: cn=usher, password-file: %s}
+                """.formatted(
+                broker.address(), FreePorts.next(1), directory.getListenPort(), folder, MemoryDirectory.BASE, password);
+        Path file = Files.writeString(folder.resolve("gateway.yaml"), yaml + more);
+        return new GatewayConfiguration()
+                .load(new Sources(Optional.of(file), Map.of(), Map.of()))
+                .config();
+    }
+
+    /** Returns its session. The agent shares only the screen of an account that this machine has. */
+    String openShareableDesktop() {
+        String user = System.getProperty("user.name");
+        host.logOnLocally(user);
+        return awaitDesktop(user);
+    }
+
+    /** Returns the name of a user's session, once the host has reported it. */
+    String awaitDesktop(String user) {
+        ListSessionsRequest request =
+                ListSessionsRequest.newBuilder().setUser(user).build();
+        return await().atMost(LIMIT)
+                .until(
+                        () -> client.call(SessionServiceGrpc.getListSessionsMethod(), request)
+                                .getSessionsList(),
+                        found -> found.stream().anyMatch(LaunchState::hasStarted))
+                .get(0)
+                .getName();
+    }
+
+    void addAccount(String user) throws LDAPException {
+        directory.add(new Entry(
+                name(user),
+                new Attribute("objectClass", "person", "inetOrgPerson"),
+                new Attribute("uid", user),
+                new Attribute("userPassword", PASSWORD)));
+    }
+
+    void disableAccount(String user) throws LDAPException {
+        directory.modify(name(user), new Modification(ModificationType.ADD, "nsAccountLock", "true"));
+    }
+
+    private static String name(String user) {
+        return "uid=" + user + "," + MemoryDirectory.BASE;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        host.close();
+        broker.close();
+        directory.shutDown(true);
+    }
+}
