@@ -91,7 +91,7 @@ class PackageIT {
     @Test
     void changesXrdpOnlyWhenItIsRemoved() throws Exception {
         Path host = folder.resolve("host");
-        String before = "[Globals]\nDefaultWindowManager=startwm.sh\n[Security]\nAllowRootLogin=true\n";
+        String before = "[Globals]\nDefaultWindowManager=startwm.sh\n[Security]\nAllowRootLogin=true\nMaxLoginRetry=4\n";
         Path sesman = Files.createDirectories(host.resolve("etc/xrdp")).resolve("sesman.ini");
         Files.writeString(sesman, before);
         String hook = tree.resolve(HOOK).toString();
@@ -103,16 +103,16 @@ class PackageIT {
                 brokers: ['127.0.0.1:7400']
                 door: {listen: '0.0.0.0:3389'}
                 """);
-        assertThat(run(hook, "installed", host.toString())).contains("run 'usher host setup'");
+        assertThat(run(hook, "installed", host.toString())).contains("run 'usher host setup'", "log on as root");
         assertThat(sesman).hasContent(before);
 
         run(tree.resolve("usr/bin/usher").toString(), "host", "setup", "--root", host.toString());
         assertThat(run(hook, "installed", host.toString())).isEmpty();
         assertThat(sesman).content().contains("=" + tree.toRealPath() + "/usr/lib/usher/lib/session/usher-session\n");
 
-        Files.writeString(sesman, Files.readString(sesman).replace("AllowRootLogin=true", "AllowRootLogin=false"));
+        Files.writeString(sesman, Files.readString(sesman).replace("MaxLoginRetry=4", "MaxLoginRetry=2"));
         run(hook, "removing", host.toString());
-        assertThat(sesman).hasContent(before.replace("AllowRootLogin=true", "AllowRootLogin=false"));
+        assertThat(sesman).hasContent(before.replace("MaxLoginRetry=4", "MaxLoginRetry=2"));
         assertThat(sesman.resolveSibling("usher-session.conf")).doesNotExist();
     }
 

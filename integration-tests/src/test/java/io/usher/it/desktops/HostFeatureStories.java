@@ -75,6 +75,7 @@ class HostFeatureStories {
     @Test
     void aStrictSiteLetsNobodyLogOnWithTheTicketOfAnother() {
         site.change("security update --strict", "security update --no-strict");
+        bobImitatesADesktop();
 
         logOnAsAliceWithTheTicketOf("guest");
         Waiting.until(
@@ -82,9 +83,21 @@ class HostFeatureStories {
         assertThat(h1.hasLogged("agent.out", "its user=alice had no ticket")).isTrue();
 
         Desktop own = site.open(ALICE, h1, "desktop");
+        assertThat(site.openSessions()).extracting(Session::getUser).doesNotContain("bob");
         site.leave(own);
         logOnAsAliceWithTheTicketOf("visitor");
         assertThat(site.open(ALICE, h1, "desktop").xServer()).isEqualTo(own.xServer());
+    }
+
+    /** It claims the display that the next user gets. */
+    private void bobImitatesADesktop() {
+        h1.start("impostor", List.of("runuser", "-u", BOB.name(), "--", "sh", "-c", """
+                cd && cp /bin/sh xrdp-sesman && cp /bin/sh Xorg
+                echo './Xorg -c "sleep 600; true" :10; true' >session
+                ./xrdp-sesman -c './xrdp-sesman session; true'
+                """));
+String server = Waiting.forValue("bob's imitation runs", LIMIT, () -> h1.desktopOf(BOB));
+        site.afterTest(() -> h1.machine().run("kill", server));
     }
 
     /** Returns when the host has closed the connection. */

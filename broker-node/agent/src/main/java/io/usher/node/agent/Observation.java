@@ -1,13 +1,16 @@
 package io.usher.node.agent;
 
+import io.usher.core.command.ReportInventory;
 import io.usher.core.model.host.HostId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Observation {
     private static final Logger LOG = LoggerFactory.getLogger(Observation.class);
+
+    private static final int MAX_PER_USER = 64;
 
     private final HostId host;
     private final SessionSource source;
@@ -76,7 +81,7 @@ final class Observation {
 
     private void observe() {
         try {
-            List<ObservedSession> sessions = source.observe();
+            List<ObservedSession> sessions = withinLimit(source.observe());
             loop.execute(() -> {
                 isSourceFailing = false;
                 hasSeen = true;
@@ -85,6 +90,22 @@ final class Observation {
         } catch (SessionSourceException e) {
             loop.execute(() -> sourceFailed(e));
         }
+    }
+
+    /**
+     * Brokers refuse a list that is too long, and the host would be lost. So when one comes near that, as through a
+     * user's SSH logins, only the oldest sessions of each user count.
+     */
+    static List<ObservedSession> withinLimit(List<ObservedSession> sessions) {
+        if (sessions.size() <= ReportInventory.MAX_ENTRIES * 3 / 4) {
+            return sessions;
+        }
+        return sessions.stream().collect(Collectors.groupingBy(ObservedSession::user)).values().stream()
+                .flatMap(own -> own.stream()
+                        .sorted(Comparator.comparing(ObservedSession::started))
+                        .limit(MAX_PER_USER))
+                .sorted(Comparator.comparing(ObservedSession::key))
+                .toList();
     }
 
     private void sourceFailed(SessionSourceException e) {

@@ -33,6 +33,9 @@ final class Presence {
     /** A desktop whose user has left before it was ready appears within this time, or hardly ever. */
     private static final Duration LATE_DESKTOP = Duration.ofSeconds(5);
 
+    /** Each client takes one of the listener's connections and a process of xrdp, even before its logon. */
+    static final int MAX_CLIENTS = 16;
+
     private final Duration arrivalLimit;
     private final Map<String, SessionId> sessionOfKey = new TreeMap<>();
     private final Map<SessionId, Arrival> arrivals = new TreeMap<>();
@@ -128,6 +131,16 @@ final class Presence {
         if (sessionOfKey.containsValue(session) && arrivals.remove(session) != null) {
             closeClients(session);
         }
+    }
+
+    /** Returns whether a session can take another client. Those that it has make way for an authenticated user. */
+    boolean makeRoom(SessionId session) {
+        boolean isFull = Collections.frequency(connected, session) >= MAX_CLIENTS;
+        if (isFull && portalLogons.contains(AgentResourceNames.session(session))) {
+            superseded.add(session);
+            return true;
+        }
+        return !isFull;
     }
 
     void closeClients(SessionId session) {

@@ -149,6 +149,10 @@ final class Redemptions {
             entry.complete(new Entry.Denied("desktop_orphaned"));
             return;
         }
+        if (!presence.makeRoom(accepted.ticket().session())) {
+            entry.complete(new Entry.Denied("too_many_clients"));
+            return;
+        }
         Redemption redemption =
                 Redemption.of(accepted, entry, wiring.nextEpoch().getAsLong());
         tell(redemption);

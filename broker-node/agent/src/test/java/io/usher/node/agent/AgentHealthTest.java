@@ -14,6 +14,7 @@ import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.PrepareLogonRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -113,6 +114,20 @@ class AgentHealthTest {
         fixture.passTo(Duration.ofSeconds(3));
         awaitObservations();
         assertThat(closed).isNotDone();
+    }
+
+    @Test
+    void admitsFewClientsOfOneSessionUntilAPortalReplacesThem() {
+        Entry.Granted entry = (Entry.Granted) fixture.admit(AgentFixture.ticket(98));
+        List<CompletableFuture<Void>> idle = Stream.generate(
+                        () -> fixture.connect(entry.session()).toCompletableFuture())
+                .limit(Presence.MAX_CLIENTS)
+                .toList();
+        assertThat(fixture.admit(AgentFixture.ticket(99))).isEqualTo(new Entry.Denied("too_many_clients"));
+
+        CompletableFuture<Void> tab = logOnFromPortal();
+        await().until(() -> idle.stream().allMatch(CompletableFuture::isDone));
+        assertThat(tab).isNotDone();
     }
 
     private CompletableFuture<Void> logOnFromPortal() {

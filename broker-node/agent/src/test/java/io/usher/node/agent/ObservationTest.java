@@ -3,13 +3,18 @@ package io.usher.node.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.security.UserName;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +51,19 @@ class ObservationTest {
         observation.look();
         awaitSource();
         assertThat(looks).as("a look after the first one has begun").hasValue(2);
+    }
+
+    @Test
+    void theLoginsOfOneUserCannotOverflowTheInventory() {
+        List<ObservedSession> all = IntStream.rangeClosed(0, 5_000)
+                .mapToObj(i -> new ObservedSession(
+                        "s" + i,
+                        new UserName(i < 5_000 ? "mallory" : "alice"),
+                        ObservedState.ACTIVE,
+                        Optional.empty(),
+                        Instant.ofEpochSecond(i)))
+                .toList();
+        assertThat(Observation.withinLimit(all)).hasSize(65).contains(all.get(0), all.get(5_000));
     }
 
     /** Waits until everything is done that was asked of the source before. */

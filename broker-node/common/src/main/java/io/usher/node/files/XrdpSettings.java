@@ -31,6 +31,11 @@ public record XrdpSettings(List<String> lines) {
     /** Starts the comment in which {@link #override} names a key that the file did not have. */
     private static final String ADDED = "; Usher added: ";
 
+    /** Starts each line of a section that {@link #disable} has turned into comments. */
+    private static final String DISABLED = "; Usher disabled: ";
+
+    private static final Pattern TRUE = Pattern.compile("(?i)true|on|yes|[-+]?0*[1-9].*");
+
     public XrdpSettings {
         lines = List.copyOf(lines);
     }
@@ -61,6 +66,32 @@ public record XrdpSettings(List<String> lines) {
     /** Returns the value of a key; empty if it is not set. */
     public Optional<String> get(String section, String key) {
         return find(section, key).map(index -> value(lines.get(index)));
+    }
+
+    /** Returns whether a key is set to one of the words that xrdp reads as true. */
+    public boolean isTrue(String section, String key) {
+        return get(section, key).filter(TRUE.asMatchPredicate()).isPresent();
+    }
+
+    /** Returns the names of the sections, in order. */
+    public List<String> sections() {
+        return lines.stream().flatMap(line -> sectionOf(line).stream()).toList();
+    }
+
+    /** Turns an existing section into comments. */
+    public XrdpSettings disable(String section) {
+        List<String> changed = new ArrayList<>(lines);
+        IntStream.concat(IntStream.of(header(section)), body(section))
+                .filter(index -> !uncommented(lines.get(index)).isBlank())
+                .forEach(index -> changed.set(index, DISABLED + lines.get(index)));
+        return new XrdpSettings(changed);
+    }
+
+    /** Undoes every {@link #disable}. */
+    public XrdpSettings enableAll() {
+        return new XrdpSettings(lines.stream()
+                .map(line -> line.startsWith(DISABLED) ? line.substring(DISABLED.length()) : line)
+                .toList());
     }
 
     /** Sets a key, or removes it if the value is empty. A new key comes first in its section. */

@@ -27,6 +27,11 @@ public interface ConnectionListener {
         return new CompletableFuture<>();
     }
 
+    /** Fails if the connection with these ends does not lead to the real session host. Nothing is sent before. */
+    default CompletionStage<Void> verify(InetSocketAddress local, InetSocketAddress sessionHost) {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** The session host has accepted the connection that relays the client, which has these ends. */
     default void reached(InetSocketAddress local, InetSocketAddress sessionHost) {}
 

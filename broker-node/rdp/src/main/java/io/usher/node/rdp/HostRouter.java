@@ -105,6 +105,11 @@ public final class HostRouter implements Router {
         }
 
         @Override
+        public CompletionStage<Void> verify(InetSocketAddress local, InetSocketAddress remote) {
+            return policy.verify(local, remote);
+        }
+
+        @Override
         public void reached(InetSocketAddress local, InetSocketAddress remote) {
             own.reached(local, remote);
         }

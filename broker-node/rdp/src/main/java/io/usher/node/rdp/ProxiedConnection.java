@@ -1,7 +1,6 @@
 package io.usher.node.rdp;
 
 import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -225,10 +224,10 @@ final class ProxiedConnection {
             if (connected.isSuccess()) {
                 Channel host = connecting.channel();
                 if (host.remoteAddress() instanceof InetSocketAddress remote) {
-                    admitted.listener().reached((InetSocketAddress) host.localAddress(), remote);
+                    verify(packet, admitted, host, remote);
+                } else {
+                    splice(packet, admitted, host);
                 }
-                host.pipeline().addLast(new ScreenWatch(admitted.listener()));
-                splice(packet.routed(way.ticket()), host);
             } else if (!current.isDone()) {
                 LOG.warn(
                         "session host {} refused the connection: {}", address, Sockets.errorMessage(connected.cause()));
@@ -239,6 +238,27 @@ final class ProxiedConnection {
                 }
             }
         });
+    }
+
+    private void verify(FirstPacket packet, Direction.To admitted, Channel host, InetSocketAddress remote) {
+        CompletableFuture<Void> current = attempt;
+        InetSocketAddress local = (InetSocketAddress) host.localAddress();
+        admitted.listener()
+                .verify(local, remote)
+                .whenCompleteAsync(
+                        (verified, failure) -> {
+                            if (current.isDone()) {
+                                return;
+                            }
+                            if (failure == null) {
+                                admitted.listener().reached(local, remote);
+                                splice(packet, admitted, host);
+                            } else {
+                                LOG.warn("session host {} is not trusted: {}", remote, failure.getMessage());
+                                failOver(packet, admitted, "session_host_down", failure);
+                            }
+                        },
+                        client.eventLoop());
     }
 
     /** The client has received nothing yet, so another host can answer its first packet. */
@@ -273,11 +293,11 @@ final class ProxiedConnection {
         shared.refusals().close(client, reason);
     }
 
-    private void splice(ByteBuf packet, Channel host) {
+    private void splice(FirstPacket packet, Direction.To admitted, Channel host) {
         stopWaiting();
-        host.pipeline().addLast(new SpliceHandler(client));
+        host.pipeline().addLast(new ScreenWatch(admitted.listener()), new SpliceHandler(client));
         client.pipeline().addLast(new SpliceHandler(host));
-        host.writeAndFlush(packet);
+        host.writeAndFlush(packet.routed(admitted.way().ticket()));
         host.config().setAutoRead(true);
         client.config().setAutoRead(true);
     }

@@ -1,6 +1,7 @@
 package io.usher.node.rdp;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Decides which tickets admit a client. Called by several threads, and must not block; the answer may come later. */
@@ -15,6 +16,11 @@ public interface TicketPolicy {
      * @param client address of the client
      */
     CompletionStage<Admission> admit(String token, InetSocketAddress client);
+
+    /** See {@link ConnectionListener#verify}. */
+    default CompletionStage<Void> verify(InetSocketAddress local, InetSocketAddress sessionHost) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** Called with a token that was not checked, because the session host does not answer. */
     default void turnedAway(String token) {}

@@ -133,6 +133,28 @@ class HostRouterTest {
         }
     }
 
+    @Test
+    void sendsNothingToASessionHostThatIsNotTrusted() throws Exception {
+        TicketPolicy policy = new Keeper() {
+            @Override
+            public CompletableFuture<Void> verify(InetSocketAddress local, InetSocketAddress sessionHost) {
+                return CompletableFuture.failedFuture(new IOException("a user has the port"));
+            }
+        };
+        try (SessionHostStub impostor = new SessionHostStub();
+                RdpListener door = RdpListener.open(
+                        new ListenerSettings(
+                                ANY_PORT, impostor.address(), AcceptedClients.DEFAULT, ListenerSettings.Limits.DEFAULT),
+                        policy);
+                Socket client = connect(door)) {
+            RdpBytes.write(client, RdpBytes.request("first", RdpBytes.NEGOTIATION));
+            try (Socket accepted = impostor.nextArrival()) {
+                RdpBytes.assertClosed(accepted);
+            }
+            assertThat(asked).contains("first found nobody");
+        }
+    }
+
     private static InetSocketAddress address(ServerSocket socket) {
         return (InetSocketAddress) socket.getLocalSocketAddress();
     }
@@ -156,7 +178,7 @@ class HostRouterTest {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.next(1));
     }
 
-    private final class Keeper implements TicketPolicy {
+    private class Keeper implements TicketPolicy {
         @Override
         public CompletableFuture<Admission> admit(String token, InetSocketAddress client) {
             asked.add(token);

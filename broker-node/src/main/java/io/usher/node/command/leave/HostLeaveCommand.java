@@ -30,6 +30,7 @@ public final class HostLeaveCommand extends LeaveCommand {
     List<SetupStep> steps() {
         List<SetupStep> steps = new ArrayList<>(List.of(stop()));
         steps.addAll(SesmanFiles.of(folders(), programs()).uninstall());
+        steps.addAll(new XrdpFiles(folders(), programs()).restoreProxies());
         steps.add(new XrdpFiles(folders(), programs()).moveBack());
         steps.add(XrdpPamFile.of(folders()).removeRule());
         // The entry in the site is that of the original.

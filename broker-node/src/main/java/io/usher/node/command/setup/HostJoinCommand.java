@@ -74,6 +74,7 @@ public final class HostJoinCommand extends JoinCommand {
         // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
         steps.addAll(SesmanFiles.of(folders, programs()).install());
         steps.add(new XrdpFiles(folders, programs()).moveAway());
+        steps.addAll(new XrdpFiles(folders, programs()).disableProxies());
         steps.add(XrdpPamFile.of(folders).addRule());
         steps.add(start());
         return new SetupPlan(steps);

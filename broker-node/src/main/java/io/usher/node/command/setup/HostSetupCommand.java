@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,18 +19,21 @@ import picocli.CommandLine.Option;
         description = {
             "Set up the session helper, which opens published applications, on a host that lacks it.",
             "Run it as root on a host that joined with an older version or was configured by hand. It also adds the PAM"
-                    + " rule for one-time passwords. Open sessions stay; new ones get the helper."
+                    + " rule for one-time passwords, and keeps xrdp from admitting root and from connecting to other"
+                    + " machines. Open sessions stay; new ones get the helper."
         },
         footer = {"  usher host setup --dry-run", "  usher host setup", "  usher host setup --undo"})
 public final class HostSetupCommand extends SetupCommand {
-    @Option(names = "--undo", description = "Restore xrdp's sesman.ini, so that sessions start without the helper.")
+    @Option(names = "--undo", description = "Restore xrdp's settings, so that sessions start without the helper.")
     private boolean undo;
 
     @Override
     protected SetupPlan plan() {
         SesmanFiles sesman = SesmanFiles.of(folders(), programs());
+        XrdpFiles xrdp = new XrdpFiles(folders(), programs());
         if (undo) {
-            return new SetupPlan(sesman.uninstall());
+            return new SetupPlan(Stream.concat(xrdp.restoreProxies().stream(), sesman.uninstall().stream())
+                    .toList());
         }
         Path configuration = folders().configuration(Service.AGENT);
         if (agent().door().isEmpty()) {
@@ -43,6 +47,7 @@ public final class HostSetupCommand extends SetupCommand {
                     ExitCode.CONFLICT, sesman.file() + " does not exist", "install xrdp, and run the command again");
         }
         List<SetupStep> steps = new ArrayList<>(sesman.install());
+        steps.addAll(xrdp.disableProxies());
         steps.add(XrdpPamFile.of(folders()).addRule());
         return new SetupPlan(steps);
     }

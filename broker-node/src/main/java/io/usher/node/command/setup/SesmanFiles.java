@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The files that make xrdp's session manager start the session helper in place of the desktop.
@@ -27,11 +26,10 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
     private static final String USER_WM = "UserWindowManager";
     private static final String ENABLE_USER_WM = "EnableUserWindowManager";
     private static final String ALTERNATE_SHELL = "AllowAlternateShell";
+    private static final String ROOT_LOGIN = "AllowRootLogin";
     private static final String FALSE = "false";
     /** What sesman starts if its file names nothing. */
     private static final String DEFAULT_SCRIPT = "startwm.sh";
-
-    private static final Pattern TRUE = Pattern.compile("(?i)true|on|yes|[-+]?0*[1-9].*");
 
     private static final String DESKTOP = "desktop=";
     private static final String USER_DESKTOP = "user-desktop=";
@@ -77,9 +75,7 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
     }
 
     private static boolean startsUserScript(XrdpSettings settings) {
-        return settings.get(GLOBALS, ENABLE_USER_WM)
-                .filter(TRUE.asMatchPredicate())
-                .isPresent();
+        return settings.isTrue(GLOBALS, ENABLE_USER_WM);
     }
 
     /** The file without Usher's changes, and with all others. */
@@ -87,6 +83,7 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
         XrdpSettings restored = settings()
                 .restore(GLOBALS, DEFAULT_WM, SesmanFiles::isHelper)
                 .restore(GLOBALS, ENABLE_USER_WM, FALSE::equalsIgnoreCase)
+                .restore(SECURITY, ROOT_LOGIN, FALSE::equalsIgnoreCase)
                 .restore(SECURITY, ALTERNATE_SHELL, FALSE::equalsIgnoreCase);
         if (!startsHelper(restored)) {
             return restored;
@@ -179,14 +176,17 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
 
         @Override
         public String what() {
-            return "let xrdp start the session helper, in " + file();
+            return "let xrdp start the session helper and refuse root, in " + file();
         }
 
         @Override
         public List<String> details() {
-            List<String> all =
-                    List.of(DEFAULT_WM + "=" + helper, ENABLE_USER_WM + "=" + FALSE, ALTERNATE_SHELL + "=" + FALSE);
-            return isComplete ? all : all.subList(0, 2);
+            List<String> all = List.of(
+                    DEFAULT_WM + "=" + helper,
+                    ENABLE_USER_WM + "=" + FALSE,
+                    ROOT_LOGIN + "=" + FALSE,
+                    ALTERNATE_SHELL + "=" + FALSE);
+            return isComplete ? all : all.subList(0, 3);
         }
 
         @Override
@@ -232,6 +232,9 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
             XrdpSettings wanted = restored()
                     .override(GLOBALS, DEFAULT_WM, SystemFiles.encode(helper.toString()))
                     .override(GLOBALS, ENABLE_USER_WM, FALSE);
+            if (wanted.isTrue(SECURITY, ROOT_LOGIN)) {
+                wanted = wanted.override(SECURITY, ROOT_LOGIN, FALSE);
+            }
             return isComplete ? wanted.override(SECURITY, ALTERNATE_SHELL, FALSE) : wanted;
         }
     }

@@ -2,6 +2,7 @@ package io.usher.node.command.setup;
 
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
+import io.usher.node.agent.health.XrdpHardening;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.NewJoinToken;
@@ -11,10 +12,13 @@ import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * xrdp's settings on this machine. Behind an agent it listens on loopback only, so that all clients come through the
@@ -126,6 +130,50 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
                         : Optional.empty();
             }
         };
+    }
+
+    /** The step that disables session types such as vnc-any, if there are any. */
+    List<SetupStep> disableProxies() {
+        return edit("disable the session types that connect to any address", present -> {
+            XrdpSettings closed = present;
+            for (String section : XrdpHardening.openProxies(present)) {
+                closed = closed.disable(section);
+            }
+            return closed;
+        });
+    }
+
+    /** The step that undoes it, if there is anything to undo. */
+    public List<SetupStep> restoreProxies() {
+        return edit("enable the session types that Usher disabled", XrdpSettings::enableAll);
+    }
+
+    private List<SetupStep> edit(String what, UnaryOperator<XrdpSettings> change) {
+        SetupStep step = new SetupStep() {
+            @Override
+            public String what() {
+                return what + ", in " + settings();
+            }
+
+            @Override
+            public boolean isDone() {
+                return !Files.exists(settings())
+                        || change.apply(read(settings())).equals(read(settings()));
+            }
+
+            /** xrdp reads session types for each client. A newer file would make a repeated join restart it. */
+            @Override
+            public void run() {
+                try {
+                    FileTime modified = Files.getLastModifiedTime(settings());
+                    write(settings(), change.apply(read(settings())));
+                    Files.setLastModifiedTime(settings(), modified);
+                } catch (IOException e) {
+                    throw WrittenConfiguration.failed(settings(), e);
+                }
+            }
+        };
+        return step.isDone() ? List.of() : List.of(step);
     }
 
     private void requireXrdp() {

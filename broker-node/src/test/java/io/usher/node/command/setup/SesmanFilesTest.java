@@ -34,6 +34,7 @@ class SesmanFilesTest {
 
             [Security]
             AllowRootLogin=true
+            MaxLoginRetry=4
             """;
     private static final String DESKTOPS = "desktop=/etc/xrdp/startwm.sh\nuser-desktop=startwm.sh\n";
     private static final String RELOAD = "kill --kill-who=main --signal=HUP xrdp-sesman.service";
@@ -82,7 +83,9 @@ class SesmanFilesTest {
                 [Security]
                 ; Usher added: AllowAlternateShell
                 AllowAlternateShell=false
-                AllowRootLogin=true
+                ; Usher replaced: AllowRootLogin=true
+                AllowRootLogin=false
+                MaxLoginRetry=4
                 """.formatted(helper));
         assertThat(conf()).hasContent(DESKTOPS);
         assertThat(Files.getPosixFilePermissions(ini())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -176,13 +179,13 @@ class SesmanFilesTest {
     @Test
     void leavesLaterEditsWhenItIsRemoved() throws IOException {
         run(files().install());
-        edit(ini(), "AllowRootLogin=true", "AllowRootLogin=false");
+        edit(ini(), "MaxLoginRetry=4", "MaxLoginRetry=2");
         edit(ini(), helper.toString(), "/opt/kde.sh");
 
         run(files().uninstall());
 
         assertThat(ini())
-                .hasContent(BEFORE.replace("AllowRootLogin=true", "AllowRootLogin=false")
+                .hasContent(BEFORE.replace("MaxLoginRetry=4", "MaxLoginRetry=2")
                         .replace("DefaultWindowManager=startwm.sh", "DefaultWindowManager=/opt/kde.sh"));
     }
 

@@ -3,10 +3,13 @@ package io.usher.node.command.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.usher.node.agent.health.XrdpHardening;
 import io.usher.node.cli.CommandFailedException;
+import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,25 @@ class XrdpFilesTest {
         assertThatThrownBy(files().moveAway()::check)
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("apt install ./usher.deb ./usher-host.deb");
+    }
+
+    @Test
+    void disablesSessionTypesThatConnectAnywhereAndRestoresThem() throws IOException {
+        String text = BEFORE
+                + "[vnc-any]\nip=ask\n#delay_ms=1\n\n[console]\nip=127.0.0.1\n[neutrinordp-any]\nip=ask\nport=ask3389";
+        machine.file("etc/xrdp/xrdp.ini", text);
+        machine.file("etc/xrdp/sesman.ini", "[Security]\nAllowRootLogin=yes\n");
+        assertThat(XrdpHardening.problem(folder.resolve("etc/xrdp")))
+                .contains("xrdp lets clients log on as root and connect to other machines (vnc-any, neutrinordp-any)");
+
+        files().disableProxies().forEach(SetupStep::run);
+        XrdpSettings closed = XrdpSettings.parse(Files.readString(settings()));
+        assertThat(closed.sections()).containsExactly("Globals", "Xorg", "console");
+        assertThat(closed.section("console")).isEqualTo(Map.of("ip", "127.0.0.1"));
+        assertThat(files().disableProxies()).isEmpty();
+
+        files().restoreProxies().forEach(SetupStep::run);
+        assertThat(settings()).content().isEqualTo(text);
     }
 
     private Path settings() {

@@ -3,8 +3,9 @@ package io.usher.node.agent.health;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
-import io.usher.node.agent.session.SesmanFile;
+import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.agent.session.SessionSource;
+import io.usher.node.agent.session.XrdpPorts;
 import io.usher.node.process.BootClock;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.v1.HostCheckResult;
@@ -28,14 +29,15 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
     private static final long REPORT_MILLIS = 4_000;
 
     /** Without an RDP listener the agent does not know the RDP server, and the host may serve another protocol. */
-    public static HostChecks ofThisMachine(AgentConfig config, SessionSource sessions, BootClock clock) {
+    public static HostChecks ofThisMachine(
+            AgentConfig config, SessionSource sessions, ServerVerifier verifier, BootClock clock) {
         AgentConfig.Health health = config.health();
         boolean isXrdp = config.source() instanceof AgentConfig.Source.Xrdp;
         List<HealthCheck> checks = new ArrayList<>();
-        config.door().ifPresent(door -> checks.add(RdpServerCheck.of(door.sessionHost(), health.interval())));
+        config.door().ifPresent(door -> checks.add(RdpServerCheck.of(door.sessionHost(), verifier, health.interval())));
         if (isXrdp) {
             checks.add(SesmanCheck.of(
-                    SesmanFile::addresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
+                    new XrdpPorts()::sesmanAddresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
         }
         health.directories().forEach(directory -> checks.add(DiskCheck.of(directory, health.minFreeBytes())));
         health.program().ifPresent(program -> checks.add(ProgramCheck.of(program, health.interval())));

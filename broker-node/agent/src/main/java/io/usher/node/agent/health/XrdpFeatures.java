@@ -31,6 +31,8 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                 feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
                 feature("idle timeout", unless(helper.has(XIdleTime.PROGRAM), "install " + XIdleTime.PROGRAM)),
                 feature("screen sharing", sharingProblem())));
+        XrdpHardening.problem(XrdpHardening.DIRECTORY)
+                .ifPresent(text -> steps.add(HostChecks.warning("xrdp settings", text, XrdpHardening.REMEDY)));
         List<Integer> orphans =
                 sessions.xrdp().orphans().values().stream().sorted().toList();
         if (!orphans.isEmpty()) {

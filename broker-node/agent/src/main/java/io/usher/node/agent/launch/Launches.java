@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,9 @@ public final class Launches implements Closeable {
     private static final Duration REDEMPTION_TIMEOUT = Duration.ofSeconds(20);
     /** A peer that is not in a session by then is disconnected. A real helper connects again. */
     private static final Duration MATCH_TIMEOUT = Duration.ofSeconds(10);
+
+    /** With subordinate user ids, one user can get past the socket's limit per user. */
+    static final int MAX_UNMATCHED = 128;
 
     private final Host host;
     /** By sessions/{session}. */
@@ -143,7 +147,11 @@ public final class Launches implements Closeable {
         expire(unmatched, now);
     }
 
-    private void expire(Set<HelperConnection> unmatched, Duration now) {
+    static void expire(Set<HelperConnection> unmatched, Duration now) {
+        unmatched.stream()
+                .sorted(Comparator.comparing(HelperConnection::opened).reversed())
+                .skip(MAX_UNMATCHED)
+                .forEach(HelperConnection::close);
         unmatched.stream()
                 .filter(connection -> now.minus(connection.opened()).compareTo(MATCH_TIMEOUT) > 0)
                 .forEach(HelperConnection::close);

@@ -19,17 +19,11 @@ import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,13 +38,10 @@ public final class LogonAnswers {
     public static final String NO_CERTIFICATE = "its session host presents no certificate";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogonAnswers.class);
-    private static final int THREADS = 4;
     private static final int MAX_WAITING_PASSWORDS = 32;
 
     /** All users of a host reconnect together when their gateway fails. */
     private static final int MAX_WAITING_LOGONS = 1024;
-    /** A request that has been queued this long is dropped: the broker is about to stop waiting for it. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(4);
 
     private static final int REMEMBERED_SIGN_INS = 10_000;
 
@@ -65,8 +56,8 @@ public final class LogonAnswers {
     private final Cache<List<String>, Boolean> verdicts =
             CacheBuilder.newBuilder().maximumSize(REMEMBERED_SIGN_INS).build();
 
-    private final Executor checking = threads("agent-passwords", MAX_WAITING_PASSWORDS);
-    private final Executor preparing = threads("agent-logons", MAX_WAITING_LOGONS);
+    private final LogonQueue checking = new LogonQueue("agent-passwords", MAX_WAITING_PASSWORDS);
+    private final LogonQueue preparing = new LogonQueue("agent-logons", MAX_WAITING_LOGONS);
 
     private interface Work {
         Answer.Builder run() throws IOException;
@@ -173,13 +164,14 @@ public final class LogonAnswers {
             answer = certificate
                     .sha256()
                     .handle((sha256, failure) -> failure == null
-                            ? on(preparing, () -> prepare(question, names, desktopOwner, sha256))
+                            ? on(preparing, question.getUser(), () -> prepare(question, names, desktopOwner, sha256))
                             : CompletableFuture.completedFuture(withoutCertificate(failure)))
                     .thenCompose(prepared -> prepared);
         } else if (question.hasCheckPassword() && checksPasswords()) {
-            answer = on(checking, () -> check(question.getCheckPassword(), names));
+            answer = on(
+                    checking, question.getCheckPassword().getUser(), () -> check(question.getCheckPassword(), names));
         } else if (question.hasCheckAccount() && checksPasswords()) {
-            answer = on(checking, () -> checkAccount(question.getCheckAccount(), names));
+            answer = on(checking, question.getCheckAccount(), () -> checkAccount(question.getCheckAccount(), names));
         } else {
             answer = CompletableFuture.completedFuture(
                     failure(Outcome.OUTCOME_IMPOSSIBLE, "its agent does not support this request"));
@@ -270,7 +262,8 @@ public final class LogonAnswers {
             logon.setPasswordRefused(!isProven.orElse(true));
             boolean replacesPassword = isProven.orElse(false) && (desktopOwner.isPresent() || !reusesPassword);
             if (question.getPrepareLogon().getOneTimePassword() || replacesPassword) {
-                oneTimePassword(account.get(), names).ifPresent(logon::setOneTimePassword);
+                oneTimePassword(account.get(), question.getPrepareLogon().getFence(), names)
+                        .ifPresent(logon::setOneTimePassword);
             }
         }
         return Answer.newBuilder().setOutcome(Outcome.OUTCOME_DONE).setLogon(logon);
@@ -305,14 +298,14 @@ public final class LogonAnswers {
     /**
      * Where the site treats two accounts as one user, such as Vera and vera, only a real password says which is meant.
      */
-    private Optional<String> oneTimePassword(Account account, NameForm names) throws IOException {
+    private Optional<String> oneTimePassword(Account account, String launch, NameForm names) throws IOException {
         Accounts known = accounts.orElseThrow();
         if (oneTimePasswords.isEmpty()
                 || !known.isPersonal(account)
                 || known.localNamesOf(account.name(), names).size() > 1) {
             return Optional.empty();
         }
-        Optional<String> password = oneTimePasswords.get().create(account.name());
+        Optional<String> password = oneTimePasswords.get().create(account.name(), launch);
         if (password.isPresent()) {
             LOG.info("created a one-time password for account={}", account.name());
         }
@@ -330,14 +323,9 @@ public final class LogonAnswers {
         return failure(Outcome.OUTCOME_TRY_AGAIN, NO_CERTIFICATE + ": " + why);
     }
 
-    private static CompletionStage<Answer.Builder> on(Executor threads, Work work) {
-        long queued = System.nanoTime();
-        try {
-            return CompletableFuture.supplyAsync(
-                    () -> System.nanoTime() - queued > LONGEST_WAIT.toNanos() ? busy() : guarded(work), threads);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(busy());
-        }
+    private static CompletionStage<Answer.Builder> on(LogonQueue queue, String user, Work work) {
+        return queue.submit(NameForm.lowerCase(user), () -> guarded(work))
+                .thenApply(answer -> answer.orElseGet(LogonAnswers::busy));
     }
 
     private static Answer.Builder guarded(Work work) {
@@ -355,18 +343,6 @@ public final class LogonAnswers {
 
     private static Answer.Builder failure(Outcome outcome, String why) {
         return Answer.newBuilder().setOutcome(outcome).setFailure(why);
-    }
-
-    private static Executor threads(String name, int maxWaiting) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                10,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(maxWaiting),
-                task -> daemon(task, name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     static Thread daemon(Runnable task, String name) {

@@ -12,7 +12,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,10 +31,23 @@ public final class OneTimePasswords {
     private static final int RANDOM_BYTES = 16;
     private static final int MAX = 1_024;
 
+    /** Enough for the tabs that a user opens together. A further password replaces the oldest. */
+    static final int MAX_PER_ACCOUNT = 4;
+
     private final Path directory;
     private final Path pamFile;
     private final BootClock clock;
     private final SecureRandom random = new SecureRandom();
+
+    /** Those that have not expired, used or not, the oldest first. */
+    private final List<Issued> issued = new ArrayList<>();
+
+    private record Issued(String account, String launchHash, String password, long expiry) {
+        @Override
+        public String toString() {
+            return "Issued[" + account + "]";
+        }
+    }
 
     /**
      * Makes none yet.
@@ -51,22 +66,46 @@ public final class OneTimePasswords {
         return password.contains(PREFIX);
     }
 
-    /** Returns a new password; empty if the session host would not check it. */
-    synchronized Optional<String> create(String account) throws IOException {
+    /**
+     * Returns the password for a launch; empty if the session host would not check it.
+     *
+     * @param launch gets the same password until that expires; empty if the portal or the broker is of an earlier
+     *     release
+     */
+    synchronized Optional<String> create(String account, String launch) throws IOException {
         if (!isChecked()) {
             return Optional.empty();
         }
         Files.createDirectories(directory);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         long now = clock.sinceBoot().toSeconds();
+        issued.removeIf(earlier -> earlier.expiry() <= now);
+        List<Issued> own = issued.stream()
+                .filter(earlier -> earlier.account().equals(account))
+                .toList();
+        for (Issued earlier : own) {
+            if (!launch.isEmpty() && earlier.launchHash().equals(hash(launch))) {
+                return Optional.of(earlier.password());
+            }
+        }
+        if (own.size() >= MAX_PER_ACCOUNT) {
+            Files.deleteIfExists(file(own.get(0)));
+            issued.remove(own.get(0));
+        }
         if (deleteExpired(now) >= MAX) {
             throw new IOException(MAX + " one-time passwords are unused");
         }
         byte[] secret = new byte[RANDOM_BYTES];
         random.nextBytes(secret);
         String password = PREFIX + HexFormat.of().formatHex(secret);
-        Files.writeString(directory.resolve(hash(account + "\n" + password)), (now + VALID.toSeconds()) + "\n");
+        Issued next = new Issued(account, hash(launch), password, now + VALID.toSeconds());
+        Files.writeString(file(next), next.expiry() + "\n");
+        issued.add(next);
         return Optional.of(password);
+    }
+
+    private Path file(Issued password) {
+        return directory.resolve(hash(password.account() + "\n" + password.password()));
     }
 
     /** Read each time, since 'usher host join' and administrators change the file while the agent runs. */

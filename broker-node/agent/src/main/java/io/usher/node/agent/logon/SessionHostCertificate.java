@@ -1,5 +1,6 @@
 package io.usher.node.agent.logon;
 
+import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.nla.HostHandshake;
 import io.usher.node.process.BootClock;
 import io.usher.node.wire.HostNames;
@@ -28,6 +29,7 @@ public final class SessionHostCertificate {
 
     private final String host;
     private final int port;
+    private final ServerVerifier verifier;
     private final BootClock clock;
     private CompletableFuture<byte[]> latest = CompletableFuture.failedFuture(new IllegalStateException("not asked"));
     private Duration askedAt = Duration.ZERO;
@@ -42,6 +44,11 @@ public final class SessionHostCertificate {
     }
 
     public SessionHostCertificate(String host, int port, BootClock clock) {
+        this(host, port, clock, ServerVerifier.NONE);
+    }
+
+    public SessionHostCertificate(String host, int port, BootClock clock, ServerVerifier verifier) {
+        this.verifier = verifier;
         this.host = host;
         this.port = port;
         this.clock = clock;
@@ -68,6 +75,7 @@ public final class SessionHostCertificate {
             Socket socket = HostNames.connect(host, port, TIMEOUT, Socket::new);
             // Also ends the wait for a session host that hangs.
             var unused = result.whenComplete((found, failure) -> close(socket));
+            verifier.verify(socket);
             if (HostHandshake.negotiate(socket) == HostHandshake.Security.WITHOUT_TLS) {
                 throw new NoTlsException(
                         "its session host does not use TLS; xrdp needs security_layer=tls, and must be able to read"

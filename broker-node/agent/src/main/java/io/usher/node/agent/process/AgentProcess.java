@@ -11,6 +11,7 @@ import io.usher.node.agent.XrdpHost;
 import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.health.HostChecks;
+import io.usher.node.agent.health.XrdpHardening;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
@@ -21,8 +22,11 @@ import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.session.ExternalSessionSource;
 import io.usher.node.agent.session.LogindSessionSource;
 import io.usher.node.agent.session.RebootCommandSource;
+import io.usher.node.agent.session.ServerVerifier;
+import io.usher.node.agent.session.SesmanFile;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.UtmpSessionSource;
+import io.usher.node.agent.session.XrdpPorts;
 import io.usher.node.agent.session.XrdpSessionSource;
 import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.config.Address;
@@ -41,6 +45,7 @@ import io.usher.node.wire.LocalAddress;
 import io.usher.node.wire.ServiceManager;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,9 +120,13 @@ public final class AgentProcess implements AutoCloseable {
             if (config.door().isPresent()) {
                 listener = Optional.of(open(
                         config.door().get(),
-                        new AgentTicketPolicy(agent, parts.questions().shadows())));
+                        new AgentTicketPolicy(agent, parts.questions().shadows(), verifier(config))));
             }
             agent.start();
+            if (config.source() instanceof AgentConfig.Source.Xrdp && listener.isPresent()) {
+                XrdpHardening.problem(XrdpHardening.DIRECTORY)
+                        .ifPresent(text -> LOG.warn("{}; {}", text, XrdpHardening.REMEDY));
+            }
             LOG.info("the agent of host={} has started", config.host().id());
             return new AgentProcess(threads, connections, load, agent, listener);
         } catch (IOException e) {
@@ -203,7 +212,7 @@ public final class AgentProcess implements AutoCloseable {
                                 && config.door().isPresent()
                         ? Optional.of(Shadows.ofThisMachine(clock))
                         : Optional.empty(),
-                Optional.of(HostChecks.ofThisMachine(config, sessions, clock)));
+                Optional.of(HostChecks.ofThisMachine(config, sessions, verifier(config), clock)));
     }
 
     private static LogonAnswers logons(AgentConfig config, BootClock clock) {
@@ -211,12 +220,19 @@ public final class AgentProcess implements AutoCloseable {
                 .map(AgentConfig.Door::sessionHost)
                 .orElse(config.host().endpoint());
         LogonAnswers answers = LogonAnswers.ofThisMachine(
-                new SessionHostCertificate(server.host(), server.port(), clock),
+                new SessionHostCertificate(server.host(), server.port(), clock, verifier(config)),
                 Optional.of(config.logon().pamService())
                         .filter(service -> config.logon().checksPasswords()),
                 config.logon().reusesPassword(),
                 clock);
         return config.source() instanceof AgentConfig.Source.Xrdp ? answers.withXrdp() : answers;
+    }
+
+    /** Another RDP server may rightly run as an ordinary user. */
+    private static ServerVerifier verifier(AgentConfig config) {
+        return config.source() instanceof AgentConfig.Source.Xrdp || Files.exists(SesmanFile.DEFAULT)
+                ? new XrdpPorts()
+                : ServerVerifier.NONE;
     }
 
     private static List<String> brokers(AgentConfig config) {

@@ -1,8 +1,10 @@
 package io.usher.node.agent.process;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.Entry;
 import io.usher.node.agent.session.HostConnection;
+import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
@@ -10,16 +12,38 @@ import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.ticket.Ticket;
 import io.usher.node.ticket.TicketCodec;
 import io.usher.node.ticket.TicketDecoding;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 
 /**
  * The ticket policy of a host's RDP listener: the agent checks each ticket and is notified of the connection's
  * progress.
  */
-record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows) implements TicketPolicy {
+record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier verifier) implements TicketPolicy {
+    /** The listener's throttle limits how many connections are verified at a time. */
+    private static final Executor VERIFYING = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
+            .setNameFormat("agent-verify-%d")
+            .setDaemon(true)
+            .build());
+
+    @Override
+    public CompletionStage<Void> verify(InetSocketAddress local, InetSocketAddress sessionHost) {
+        CompletableFuture<Void> verified = new CompletableFuture<>();
+        VERIFYING.execute(() -> {
+            try {
+                verifier.verify(new HostConnection(local, sessionHost));
+                verified.complete(null);
+            } catch (IOException e) {
+                verified.completeExceptionally(e);
+            }
+        });
+        return verified;
+    }
 
     @Override
     public CompletionStage<Admission> admit(String token, InetSocketAddress client) {

@@ -77,7 +77,9 @@ final class DesktopMessages {
 
     /** Message programs exit with 1 both when the window is closed and when they fail; only a failure has a reason. */
     private static void requireClosedByUser(Process window) throws IOException, SessionSourceException {
-        String said = new String(window.getErrorStream().readNBytes(MAXIMUM_ERROR_BYTES), StandardCharsets.UTF_8);
+        // A process of the user may keep the pipe open.
+        int length = Math.min(window.getErrorStream().available(), MAXIMUM_ERROR_BYTES);
+        String said = new String(window.getErrorStream().readNBytes(length), StandardCharsets.UTF_8);
         if (window.exitValue() != 1 || !said.isBlank()) {
             throw new SessionSourceException(
                     SessionSourceException.Kind.FAILED,

@@ -22,6 +22,8 @@ public final class Shadows {
     /** Including those that have ended and are kept for repeated questions. */
     static final int MAX = 64;
 
+    static final int MAX_PER_HELPER = 16;
+
     private final Function<ObservedSession, List<String>> program;
     private final BootClock clock;
     private final List<Shadow> shadows = new ArrayList<>();
@@ -62,7 +64,10 @@ public final class Shadows {
         if (shadows.stream().anyMatch(other -> other.isOf(desktop.get()) && !other.hasEnded())) {
             return impossible("its user is being asked or helped already; try again when that has ended");
         }
-        if (shadows.size() >= MAX) {
+        long own = shadows.stream()
+                .filter(other -> other.question().getHelper().equals(question.getHelper()))
+                .count();
+        if (shadows.size() >= MAX || own >= MAX_PER_HELPER) {
             return impossible("its host has had too many requests; try again in a minute");
         }
         Shadow shadow = new Shadow(question, desktop.get(), now);

@@ -2,6 +2,7 @@ package io.usher.node.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.HealthProblem.Cause;
 import java.io.IOException;
@@ -33,7 +34,8 @@ class HealthCheckTest {
     void tellsAnRdpServerThatFailsFromOneThatIsNotRunning() throws IOException {
         HealthCheck check;
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            check = RdpServerCheck.of(Address.parse("127.0.0.1:" + server.getLocalPort()), Duration.ZERO);
+            check = RdpServerCheck.of(
+                    Address.parse("127.0.0.1:" + server.getLocalPort()), ServerVerifier.NONE, Duration.ZERO);
             CompletableFuture<CheckResult> answered = CompletableFuture.supplyAsync(check.probe());
             try (Socket client = server.accept()) {
                 client.getOutputStream().write(new byte[] {3, 0, 0, 4});
@@ -91,6 +93,18 @@ class HealthCheckTest {
                 .hasSizeLessThanOrEqualTo(256)
                 .doesNotContain("\033");
         assertThat(run(directory.resolve("absent").toString()).cause()).contains(Cause.CAUSE_PROGRAM);
+    }
+
+    @Test
+    void failsAnRdpServerThatBelongsToAUser() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ServerVerifier refusing = connection -> {
+                throw new ServerVerifier.ImpostorException(3390, 1001);
+            };
+            HealthCheck check =
+                    RdpServerCheck.of(Address.parse("127.0.0.1:" + server.getLocalPort()), refusing, Duration.ZERO);
+            assertThat(check.probe().get().detail()).contains("uid 1001");
+        }
     }
 
     private static CheckResult run(String... program) {

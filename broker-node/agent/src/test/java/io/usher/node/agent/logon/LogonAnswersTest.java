@@ -289,6 +289,16 @@ class LogonAnswersTest {
         assertThat(accounts.attempts).hasSize(2);
     }
 
+    @Test
+    void aLaunchYieldsOneOneTimePassword() throws Exception {
+        Question.Builder launch = logon("vera").toBuilder();
+        launch.getPrepareLogonBuilder().setFence("7-0");
+        for (boolean isFirst : List.of(true, false)) {
+            String password = ask(launch.build(), Optional.empty()).getLogon().getOneTimePassword();
+            assertThat(letsIn("vera", password)).isEqualTo(isFirst);
+        }
+    }
+
     private static Question typed(String signIn, boolean isTrusted, String password) {
         return Question.newBuilder()
                 .setUser("vera")

@@ -3,6 +3,7 @@ package io.usher.node.agent.logon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.pki.Credentials;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.process.BootClock;
@@ -59,7 +60,12 @@ public final class TlsSessionHost implements AutoCloseable {
 
     /** Returns what an agent knows of its certificate. */
     public SessionHostCertificate certificate(BootClock clock) {
-        return new SessionHostCertificate(listener.getInetAddress().getHostAddress(), listener.getLocalPort(), clock);
+        return certificate(clock, ServerVerifier.NONE);
+    }
+
+    SessionHostCertificate certificate(BootClock clock, ServerVerifier verifier) {
+        return new SessionHostCertificate(
+                listener.getInetAddress().getHostAddress(), listener.getLocalPort(), clock, verifier);
     }
 
     private void serve() {

@@ -1,12 +1,18 @@
 package io.usher.node.agent.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,5 +109,21 @@ class XrdpImpostorsTest extends SampleProc {
         process(65, 64, "usher-session", 81_340);
         assertThat(source.observe().get(0).display().orElseThrow().alternateShell())
                 .isEmpty();
+    }
+
+    @Test
+    void theNameOfASocketAddsNoLineToTheOutputOfSs() throws Exception {
+        assumeTrue(
+                Stream.of("/usr/bin/ss", "/usr/sbin/ss").map(Path::of).anyMatch(Files::exists), "ss is not installed");
+        for (String folder : List.of("plain", "a\nforged")) {
+            Path path = Files.createDirectory(proc.resolve(folder)).resolve("xrdp_display_99");
+            try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+                            .bind(UnixDomainSocketAddress.of(path));
+                    SocketChannel client = SocketChannel.open(server.getLocalAddress());
+                    SocketChannel accepted = server.accept()) {
+                assertThat(accepted.getLocalAddress()).isEqualTo(client.getRemoteAddress());
+                assertThat(DisplaySockets.runSs().contains(path.toString())).isEqualTo(folder.equals("plain"));
+            }
+        }
     }
 }

@@ -119,6 +119,15 @@ class ShadowsTest {
         assertThat(outcome("first").getOutcome()).isEqualTo(Answer.Outcome.OUTCOME_IMPOSSIBLE);
     }
 
+    @Test
+    void oneHelperCannotUseUpTheRequestsOfAHost() {
+        script = "echo declined";
+        for (int attempt = 0; attempt < Shadows.MAX_PER_HELPER; attempt++) {
+            assertThat(outcome("" + attempt).getFailure()).isEmpty();
+        }
+        assertThat(outcome("more").getFailure()).contains("too many requests");
+    }
+
     private Admission.ToSocket admitted(String attempt) {
         return (Admission.ToSocket) shadows.admit(ticket(attempt)).orElseThrow();
     }

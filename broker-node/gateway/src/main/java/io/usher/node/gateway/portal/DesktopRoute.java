@@ -111,6 +111,7 @@ record DesktopRoute(
             opened = Optional.of(launch);
             PrepareLogonRequest request = PrepareLogonRequest.newBuilder()
                     .setSession(launch.session())
+                    .setFence(launch.fence())
                     .setOneTimePassword(visitor.signIn().getMethod() == SignIn.Method.METHOD_OPENID_CONNECT)
                     .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
                     .setPassword(

@@ -74,6 +74,7 @@ record LogonPermit(
     Question question(Session session, PrepareLogonRequest request) {
         PrepareLogonRequest.Builder asked = PrepareLogonRequest.newBuilder()
                 .setSession(request.getSession())
+                .setFence(request.getFence())
                 .setOneTimePassword(request.getOneTimePassword());
         Question.Builder question = Question.newBuilder().setUser(session.user().value());
         if (signIn.isEmpty()) {
