@@ -86,6 +86,7 @@
     <!-- Annotations that Byte Buddy carries; javac warns without them. -->
     <spotbugs-annotations.version>4.10.5</spotbugs-annotations.version>
     <jmh.version>1.37</jmh.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <junit.version>5.14.5</junit.version>
     <!-- Draws the picture of the simulator. Apache-2.0, maintained; used for PNG alone, for which it needs no other jar. -->
     <xchart.version>3.8.8</xchart.version>
@@ -105,6 +106,7 @@
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+    <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
@@ -524,6 +526,37 @@
             <!-- No annotation processors: nothing is generated behind the reader's back. -->
             <proc>none</proc>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>${maven-dependency-plugin.version}</version>
+          <executions>
+            <execution>
+              <!-- For scripts/lib/fuzz.sh. No module depends on Jazzer, so other builds do not download it. -->
+              <id>fuzzer</id>
+              <configuration>
+                <outputDirectory>${project.build.directory}/fuzzer</outputDirectory>
+                <stripVersion>true</stripVersion>
+                <artifactItems>
+                  <artifactItem>
+                    <groupId>com.code-intelligence</groupId>
+                    <artifactId>jazzer</artifactId>
+                    <version>${jazzer.version}</version>
+                  </artifactItem>
+                  <artifactItem>
+                    <groupId>com.code-intelligence</groupId>
+                    <artifactId>jazzer-api</artifactId>
+                    <version>${jazzer.version}</version>
+                  </artifactItem>
+                  <artifactItem>
+                    <groupId>org.assertj</groupId>
+                    <artifactId>assertj-core</artifactId>
+                    <version>${assertj.version}</version>
+                  </artifactItem>
+                </artifactItems>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>

@@ -63,7 +63,7 @@ archive_broker_classes() {
 
 # Prints the source files that have a test: find_tests CLASS METHOD, where CLASS may be * and METHOD empty.
 find_tests() {
-  local file pattern='@(Suite|[A-Za-z]*Test(Factory)?)\b'
+  local file pattern='@(Suite|[A-Za-z]*Test(Factory)?)\b|extends FuzzTarget'
   [[ -z "$2" ]] || pattern=" $2\\("
   find proto broker-* integration-tests \( -name target -o -name node_modules \) -prune -o \
     -path "*/src/test/java/*/${1//.//}.java" -regextype posix-extended -regex '.*(Test|IT|Stories|Benchmark)\.java' \

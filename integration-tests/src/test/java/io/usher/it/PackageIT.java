@@ -91,7 +91,8 @@ class PackageIT {
     @Test
     void changesXrdpOnlyWhenItIsRemoved() throws Exception {
         Path host = folder.resolve("host");
-        String before = "[Globals]\nDefaultWindowManager=startwm.sh\n[Security]\nAllowRootLogin=true\nMaxLoginRetry=4\n";
+        String before =
+                "[Globals]\nDefaultWindowManager=startwm.sh\n[Security]\nAllowRootLogin=true\nMaxLoginRetry=4\n";
         Path sesman = Files.createDirectories(host.resolve("etc/xrdp")).resolve("sesman.ini");
         Files.writeString(sesman, before);
         String hook = tree.resolve(HOOK).toString();

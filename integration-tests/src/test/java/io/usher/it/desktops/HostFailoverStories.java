@@ -64,14 +64,19 @@ class HostFailoverStories {
     }
 
     private void aUserAtThePortOfXrdpReceivesNothing(DesktopHost host, Assignment ofCarol) {
-        String listen = "echo $$ >/tmp/impostor; exec socat -u TCP4-LISTEN:3390,bind=127.0.0.1,fork,reuseaddr - >/tmp/stolen";
+        String listen =
+                "echo $$ >/tmp/impostor; exec socat -u TCP4-LISTEN:3390,bind=127.0.0.1,fork,reuseaddr - >/tmp/stolen";
         host.start("impostor", List.of("runuser", "-u", BOB.name(), "--", "sh", "-c", listen));
         Waiting.until("bob listens", LIMIT, () -> host.isListening(DesktopHost.SESSION_PORT));
 
         connect(CAROL, ofCarol).awaitEnd(LIMIT);
 
-        assertThat(host.machine().run("sh", "-c", "kill $(cat /tmp/impostor) && wc -c </tmp/stolen").strip()).isEqualTo("0");
-        assertThat(host.hasLogged("agent.out", "is not trusted: port 3390 belongs to the user")).isTrue();
+        assertThat(host.machine()
+                        .run("sh", "-c", "kill $(cat /tmp/impostor) && wc -c </tmp/stolen")
+                        .strip())
+                .isEqualTo("0");
+        assertThat(host.hasLogged("agent.out", "is not trusted: port 3390 belongs to the user"))
+                .isTrue();
     }
 
     @Test

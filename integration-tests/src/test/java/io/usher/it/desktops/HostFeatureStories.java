@@ -96,7 +96,7 @@ class HostFeatureStories {
                 echo './Xorg -c "sleep 600; true" :10; true' >session
                 ./xrdp-sesman -c './xrdp-sesman session; true'
                 """));
-String server = Waiting.forValue("bob's imitation runs", LIMIT, () -> h1.desktopOf(BOB));
+        String server = Waiting.forValue("bob's imitation runs", LIMIT, () -> h1.desktopOf(BOB));
         site.afterTest(() -> h1.machine().run("kill", server));
     }
 

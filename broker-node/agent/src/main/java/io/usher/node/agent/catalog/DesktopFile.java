@@ -24,7 +24,7 @@ record DesktopFile(Path path, Map<String, String> values) {
         }
     }
 
-    private static DesktopFile parse(Path path, String text) {
+    static DesktopFile parse(Path path, String text) {
         Map<String, String> values = new HashMap<>();
         boolean isMainGroup = false;
         for (String line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {

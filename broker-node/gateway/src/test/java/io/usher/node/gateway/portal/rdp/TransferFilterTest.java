@@ -17,7 +17,7 @@ class TransferFilterTest {
     private static final int WHOLE = FIRST | LAST;
     private static final Buffer KEY_PRESS = Buffer.buffer(new byte[] {4, 4, 0, 30});
 
-    private static Buffer chunk(int channel, int flags, int type, String data) {
+    static Buffer chunk(int channel, int flags, int type, String data) {
         Buffer message =
                 Buffer.buffer().appendIntLE(type).appendIntLE(data.length()).appendString(data);
         Buffer packet = Buffer.buffer(new byte[] {3, 0, 0, 0, 2, (byte) 0xf0, (byte) 0x80, 0x64, 0, 1})

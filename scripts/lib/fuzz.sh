@@ -1,0 +1,32 @@
+# shellcheck shell=bash
+# The fuzzing of scripts/test. To be sourced after maven-tests.sh. Each target has a folder in .usher/fuzz with its log,
+# the inputs that made it fail, and its corpus, from which the next run continues.
+
+# Prints the source files of the targets: fuzz_targets [CLASS]
+fuzz_targets() {
+  find broker-node/*/src/test/java -name '*FuzzTest.java' -name "${1:-*}.java" | sort
+}
+
+fetch_fuzzer() {
+  maven --non-recursive dependency:copy@fuzzer
+}
+
+# Fails on an exception, on an input that takes 20 seconds, and when the heap is full. Usage: fuzz FILE SECONDS
+fuzz() {
+  local class="${1#*/src/test/java/}" folder path
+  class="${class%.java}"
+  folder=".usher/fuzz/${class##*/}"
+  path="$PWD/target/fuzzer/*:$PWD/${1%%/src/*}/target/test-classes:$PWD/broker-node/common/target/test-classes"
+  mkdir -p "$folder/corpus"
+  if env --chdir="$folder" java -XX:+UseSerialGC -Xmx512m -cp "$path:$PWD/broker-node/target/usher/lib/*" \
+    com.code_intelligence.jazzer.Jazzer "--target_class=io.usher.node.testing.FuzzTarget\$Driver" \
+    "--target_args=${class//\//.}" '--instrumentation_includes=io.usher.**:org.bouncycastle.asn1.**' \
+    '--instrumentation_excludes=io.usher.proto.**' --coverage_report=coverage.txt \
+    "-max_total_time=$2" -timeout=20 -max_len=20000 -use_value_profile=1 corpus >"$folder/log" 2>&1; then
+    grep -E 'Seed:|INITED|DONE' "$folder/log"
+  else
+    grep -A 20 -E '^==' "$folder/log" || tail -n 20 "$folder/log"
+    say "The log and the input are in $folder"
+    return 1
+  fi
+}
