@@ -129,6 +129,7 @@ final class MemoryBroker implements AutoCloseable {
                         new SecondFactorGrpc(
                                 calls,
                                 new FactorKeys(new FactorKeyFiles(folder), List::of, Runnable::run),
+                                authorization.staff(),
                                 Runnable::run),
                         SampleSignIns.attempts(calls, control),
                         SampleAuthority.service(calls),
