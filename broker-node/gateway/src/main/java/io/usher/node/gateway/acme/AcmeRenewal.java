@@ -5,10 +5,12 @@ import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.node.acme.AcmeState;
 import io.usher.node.acme.AcmeState.Failure;
+import io.usher.node.gateway.acme.CertificateIssuer.RenewalWindow;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Orders the portal's certificate when there is none, and when two thirds of its lifetime are over. The portal serves
- * meanwhile, and picks up the new file by itself.
+ * Orders the portal's certificate when there is none, and when the CA suggests it, or else after two thirds of its
+ * lifetime. The portal serves meanwhile, and picks up the new file by itself.
  */
 public final class AcmeRenewal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeRenewal.class);
@@ -48,20 +50,28 @@ public final class AcmeRenewal implements AutoCloseable {
     /** Includes the wait for other gateways. */
     private static final Duration ORDER_LIMIT = Duration.ofMinutes(10);
 
+    private static final Duration POLL_LIMIT = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_POLL = Duration.ofHours(6);
+    private static final Duration SHORTEST_POLL = Duration.ofMinutes(1);
+    private static final Duration LONGEST_POLL = Duration.ofDays(1);
+
     private static final ThreadFactory THREADS =
             new ThreadFactoryBuilder().setNameFormat("acme-%d").setDaemon(true).build();
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(THREADS);
     private final AcmeState state;
-    private final Callable<ServerCertificate> order;
+    private final CertificateIssuer issuer;
     private final InstantSource clock;
 
     /** Until then the files need not be read. Also holds back orders while the files cannot be written. */
     private Instant quietUntil = Instant.MIN;
 
-    AcmeRenewal(AcmeState state, Callable<ServerCertificate> order, InstantSource clock) {
+    private Optional<RenewalWindow> window = Optional.empty();
+    private Instant nextPoll = Instant.MIN;
+
+    AcmeRenewal(AcmeState state, CertificateIssuer issuer, InstantSource clock) {
         this.state = state;
-        this.order = order;
+        this.issuer = issuer;
         this.clock = clock;
     }
 
@@ -96,14 +106,18 @@ public final class AcmeRenewal implements AutoCloseable {
         if (failure.filter(last -> last.retry().isAfter(now)).isPresent()) {
             return;
         }
-        Optional<Instant> due = state.certificate().map(ServerCertificate::renewalTime);
+        Optional<ServerCertificate> current = state.certificate();
+        if (current.filter(known -> now.isBefore(known.expiry())).isPresent() && !now.isBefore(nextPoll)) {
+            poll(current.orElseThrow(), now);
+        }
+        Optional<Instant> due = current.map(this::renewalTime);
         if (due.filter(now::isBefore).isPresent()) {
             quietUntil = Comparators.min(due.get(), now.plus(Duration.ofMinutes(1)));
             return;
         }
         int count = failure.map(Failure::count).orElse(0) + 1;
         try {
-            take(orderInTime(), count);
+            take(within(ORDER_LIMIT, () -> issuer.order(current)), count);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             failed(count, problem(cause), retryAfter(cause));
@@ -112,12 +126,47 @@ public final class AcmeRenewal implements AutoCloseable {
         }
     }
 
+    /** After a failure the latest window stays in force. */
+    private void poll(ServerCertificate current, Instant now) throws InterruptedException {
+        nextPoll = now.plus(DEFAULT_POLL);
+        try {
+            window = within(POLL_LIMIT, () -> issuer.renewalWindow(current));
+            Instant wanted = window.flatMap(RenewalWindow::askAgain).orElse(nextPoll);
+            nextPoll = Comparators.max(now.plus(SHORTEST_POLL), Comparators.min(wanted, now.plus(LONGEST_POLL)));
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn(
+                    "cannot get renewal information for {}: {}",
+                    state.settings().order(),
+                    problem(e.getCause() == null ? e : e.getCause()));
+        }
+    }
+
+    /**
+     * The serial number picks the time in the window, so that gateways differ and a restart changes nothing. A quarter
+     * of the lifetime is always left for retries.
+     */
+    private Instant renewalTime(ServerCertificate current) {
+        X509Certificate leaf = current.chain().get(0);
+        Duration lifetime = Duration.between(leaf.getNotBefore().toInstant(), current.expiry());
+        return window.map(suggested -> {
+                    long seconds = Math.max(
+                            1,
+                            Duration.between(suggested.start(), suggested.end()).toSeconds());
+                    Instant picked = suggested
+                            .start()
+                            .plusSeconds(Math.floorMod(leaf.getSerialNumber().longValue(), seconds));
+                    return Comparators.min(picked, current.expiry().minus(lifetime.dividedBy(4)));
+                })
+                .orElseGet(current::renewalTime);
+    }
+
     /** On a thread of its own, since the library waits without limit for the rest of a response. */
-    private ServerCertificate orderInTime() throws ExecutionException, TimeoutException, InterruptedException {
-        FutureTask<ServerCertificate> task = new FutureTask<>(order);
+    private static <T> T within(Duration limit, Callable<T> call)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        FutureTask<T> task = new FutureTask<>(call);
         THREADS.newThread(task).start();
         try {
-            return task.get(ORDER_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
             task.cancel(true);
         }
@@ -125,13 +174,16 @@ public final class AcmeRenewal implements AutoCloseable {
 
     private void take(ServerCertificate issued, int count) throws IOException {
         state.save(issued);
+        window = Optional.empty();
+        // A CA that calls every certificate overdue must not cause a stream of orders.
+        nextPoll = clock.instant().plus(DEFAULT_POLL);
         if (!issued.renewalTime().isAfter(clock.instant())) {
             failed(count, "the new certificate is already due for renewal; check this machine's clock", Instant.MIN);
             return;
         }
         state.forgetFailure();
         LOG.info(
-                "got a certificate for {}; it expires at {} and is renewed at {}",
+                "got a certificate for {}; it expires at {} and is renewed at about {}",
                 state.settings().order(),
                 issued.expiry(),
                 issued.renewalTime());
@@ -165,6 +217,10 @@ public final class AcmeRenewal implements AutoCloseable {
 
     /** The library says only "Network error", and the JDK's exceptions below it often have no message. */
     private static String problem(Throwable failure) {
+        if (failure instanceof AcmeRateLimitedException) {
+            return "the CA's rate limit is reached (" + failure.getMessage() + "); each gateway orders its own"
+                    + " certificate, so with many gateways, install one certificate on all of them";
+        }
         if (!(failure instanceof AcmeNetworkException)) {
             return failure.getMessage() == null ? failure.toString() : failure.getMessage();
         }

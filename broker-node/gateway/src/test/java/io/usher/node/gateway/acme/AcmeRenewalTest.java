@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.acme.AcmeState;
 import io.usher.node.config.AcmeSettings;
+import io.usher.node.gateway.acme.CertificateIssuer.RenewalWindow;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Credentials;
 import io.usher.node.pki.Holder;
@@ -14,14 +15,16 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
@@ -36,12 +39,34 @@ class AcmeRenewalTest {
             Authority.create("CA", START.minus(Duration.ofDays(100)), Duration.ofDays(3_650));
     private final List<Duration> orders = new ArrayList<>();
     private Instant now = START;
-    private Callable<ServerCertificate> answer = () -> issue(now);
+    private Response<ServerCertificate> answer = () -> issue(now);
+    private Response<Optional<RenewalWindow>> window = Optional::empty;
+    private final List<Optional<ServerCertificate>> replacements = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
-    private ServerCertificate issue(Instant from) throws Exception {
+    private interface Response<T> {
+        T get() throws AcmeException, GeneralSecurityException;
+    }
+
+    private final class Ca implements CertificateIssuer {
+        @Override
+        public ServerCertificate order(Optional<ServerCertificate> replaced)
+                throws AcmeException, GeneralSecurityException {
+            orders.add(Duration.between(START, now));
+            replacements.add(replaced);
+            return answer.get();
+        }
+
+        @Override
+        public Optional<RenewalWindow> renewalWindow(ServerCertificate certificate)
+                throws AcmeException, GeneralSecurityException {
+            return window.get();
+        }
+    }
+
+    private ServerCertificate issue(Instant from) throws GeneralSecurityException {
         Holder holder = new Holder("desk", List.of(), List.of("desk.example"));
         Credentials issued = authority.issue(holder, Purpose.SERVER, from, Duration.ofDays(90));
         return ServerCertificate.of(List.of(issued.certificate()), issued.key());
@@ -55,11 +80,8 @@ class AcmeRenewalTest {
 
     private void look(Duration sinceStart, URI directory) {
         now = START.plus(sinceStart);
-        Callable<ServerCertificate> order = () -> {
-            orders.add(sinceStart);
-            return answer.call();
-        };
-        try (AcmeRenewal renewal = new AcmeRenewal(state(directory), order, () -> now)) {
+
+        try (AcmeRenewal renewal = new AcmeRenewal(state(directory), new Ca(), () -> now)) {
             renewal.tick();
         }
     }
@@ -71,6 +93,48 @@ class AcmeRenewalTest {
         assertThat(orders).extracting(Duration::toDays).containsExactly(0L, 60L);
         assertThat(Files.getPosixFilePermissions(new PortalFiles(folder).acme()))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 9, 11", "63, 62, 64", "200, 67, 68"})
+    void renewsInTheWindowOfTheCaUnlessThatIsTooLate(int suggested, int early, long due) throws Exception {
+        look(Duration.ZERO, DIRECTORY);
+        Optional<ServerCertificate> first = state(DIRECTORY).certificate();
+        suggest(suggested);
+
+        look(Duration.ofDays(early), DIRECTORY);
+        look(Duration.ofDays(due), DIRECTORY);
+
+        assertThat(orders).extracting(Duration::toDays).containsExactly(0L, due);
+        assertThat(replacements).containsExactly(Optional.empty(), first);
+    }
+
+    @Test
+    void renewsAlthoughRenewalInformationFails() {
+        window = () -> {
+            throw new AcmeException("not found");
+        };
+        List.of(0, 59, 60).forEach(day -> look(Duration.ofDays(day), DIRECTORY));
+
+        assertThat(orders).extracting(Duration::toDays).containsExactly(0L, 60L);
+    }
+
+    @Test
+    void doesNotFloodACaThatCallsEveryCertificateOverdue() {
+        suggest(-2);
+        try (AcmeRenewal renewal = new AcmeRenewal(state(DIRECTORY), new Ca(), () -> now)) {
+            for (int hour = 0; hour < 8; hour++) {
+                now = START.plus(Duration.ofHours(hour));
+                renewal.tick();
+            }
+        }
+
+        assertThat(orders).extracting(Duration::toHours).containsExactly(0L, 6L);
+    }
+
+    private void suggest(int day) {
+        Instant start = START.plus(Duration.ofDays(day));
+        window = () -> Optional.of(new RenewalWindow(start, start.plus(Duration.ofDays(1)), Optional.empty()));
     }
 
     @Test
@@ -116,6 +180,7 @@ class AcmeRenewalTest {
         List.of(0, 29, 30).forEach(hour -> look(Duration.ofHours(hour), DIRECTORY));
 
         assertThat(orders).extracting(Duration::toHours).containsExactly(0L, 30L);
+        assertThat(state(DIRECTORY).failure().orElseThrow().problem()).contains("install one certificate on all");
     }
 
     @Test
