@@ -31,6 +31,11 @@ public record EventFilter(
         return from < endTime && to >= startTime;
     }
 
+    /** The same filter with another start. */
+    EventFilter since(long time) {
+        return new EventFilter(time, endTime, kinds, names, user, resource, host, network);
+    }
+
     boolean matches(Line line) {
         long time = line.time();
         return overlaps(time, time)

@@ -154,6 +154,10 @@ final class Line {
         return text(SESSION);
     }
 
+    String detail() {
+        return text(DETAIL);
+    }
+
     int count() {
         return (int) number(COUNT);
     }
@@ -165,7 +169,7 @@ final class Line {
                 kind(),
                 new Who(user(), address(), text(CLIENT), text(GATEWAY)),
                 new What(resource(), host(), session()),
-                text(DETAIL),
+                detail(),
                 count());
     }
 

@@ -15,6 +15,9 @@ import java.util.function.Predicate;
 
 /** Answers one query from the record as it was at one moment. For one thread. */
 public final class RecordReader {
+    /** How far before a period connections are looked for. Without a bound, each report would read the whole record. */
+    private static final long LOOK_BACK_MILLIS = Duration.ofDays(31).toMillis();
+
     private final Contents contents;
     private final boolean isCurrent;
     private final LineReader lines;
@@ -108,16 +111,27 @@ public final class RecordReader {
 
     /** Adds the events of a period to totals. */
     public void count(EventFilter filter, Totals totals, Deadline deadline) {
-        for (DayFile file : files(filter)) {
+        long start = filter.startTime();
+        EventFilter extended = filter.since(start - LOOK_BACK_MILLIS);
+        for (DayFile file : files(extended)) {
             read(file, 0, deadline, line -> {
                 if (line.time() >= filter.endTime()) {
                     return false;
                 }
-                totals.add(line, filter.matches(line));
+                if (line.time() < start) {
+                    totals.addEarlier(line, extended, start);
+                } else {
+                    totals.carryOver(start);
+                    totals.add(line, filter.matches(line));
+                }
                 return true;
             });
         }
-        totals.endConnections(Math.min(filter.endTime(), contents.time()));
+        long end = Math.min(filter.endTime(), contents.time());
+        if (end > start) {
+            totals.carryOver(start);
+        }
+        totals.endConnections(end);
     }
 
     /** The earliest events that the record has in a range of revisions; empty if it lacks the whole range. */

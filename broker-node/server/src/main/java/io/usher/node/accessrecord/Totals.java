@@ -44,6 +44,8 @@ public final class Totals {
     private final TreeSet<String> keys = new TreeSet<>();
     private final Map<String, Integer> users = new HashMap<>();
     private final Map<String, Connection> connections = new HashMap<>();
+    private final Map<String, Earlier> earlier = new HashMap<>();
+    private final RepeatedLaunches repeats = new RepeatedLaunches();
     private boolean hasMore;
     private String day = "";
     private long dayEnd;
@@ -57,6 +59,9 @@ public final class Totals {
     }
 
     private record Connection(Row row, long since) {}
+
+    /** A connection from before the period, with the key of its row. */
+    private record Earlier(String key, String user) {}
 
     /** The sums of one user, resource, host or day. */
     public static final class Row {
@@ -84,7 +89,7 @@ public final class Totals {
             return users.cardinality();
         }
 
-        /** The time of the connections that began in the row. */
+        /** The time of the connections that began in the row, or were open at the start of the period. */
         public Duration connected() {
             return Duration.ofMillis(connectedMillis);
         }
@@ -116,19 +121,49 @@ public final class Totals {
         return hasMore;
     }
 
+    /** Takes an event from before the start of the period, to learn which connections are open then. */
+    void addEarlier(Line line, EventFilter filter, long start) {
+        AccessKind kind = line.kind();
+        repeats.take(line, kind);
+        if (endsConnection(kind)) {
+            earlier.remove(line.session());
+        }
+        if (kind == AccessKind.CONNECT && earlier.size() < MAX_CONNECTIONS && filter.matches(line)) {
+            key(line, start).ifPresent(key -> earlier.put(line.session(), new Earlier(key, line.user())));
+        }
+    }
+
+    /**
+     * Counts the users and the time of those connections from the start of the period on. Only the first call has any.
+     */
+    void carryOver(long start) {
+        if (earlier.isEmpty()) {
+            return;
+        }
+        earlier.forEach((session, open) -> row(open.key()).ifPresent(row -> {
+            row.lastTime = start;
+            addUser(row, open.user());
+            connections.put(session, new Connection(row, start));
+        }));
+        earlier.clear();
+    }
+
+    private static boolean endsConnection(AccessKind kind) {
+        return kind == AccessKind.CONNECT || kind == AccessKind.DISCONNECT || kind == AccessKind.SESSION_END;
+    }
+
     /** @param isSelected false for an event that counts only as the end of a connection */
     void add(Line line, boolean isSelected) {
         AccessKind kind = line.kind();
-        boolean endsConnection =
-                kind == AccessKind.CONNECT || kind == AccessKind.DISCONNECT || kind == AccessKind.SESSION_END;
-        if (endsConnection && !connections.isEmpty()) {
+        boolean isRepeat = repeats.take(line, kind);
+        if (endsConnection(kind) && !connections.isEmpty()) {
             Connection ended = connections.remove(line.session());
             if (ended != null) {
                 end(ended, line.time());
             }
         }
-        if (isSelected && COUNTED.contains(kind)) {
-            key(line).flatMap(this::row).ifPresent(row -> count(line, kind, row));
+        if (isSelected && !isRepeat && COUNTED.contains(kind)) {
+            key(line, line.time()).flatMap(this::row).ifPresent(row -> count(line, kind, row));
         }
     }
 
@@ -148,10 +183,14 @@ public final class Totals {
         if (kind != AccessKind.SIGN_IN && kind != AccessKind.LAUNCH && kind != AccessKind.CONNECT) {
             return;
         }
-        row.users.set(grouping == Grouping.USER ? 0 : number(names.user(line.user())));
+        addUser(row, line.user());
         if (kind == AccessKind.CONNECT && connections.size() < MAX_CONNECTIONS) {
             connections.put(line.session(), new Connection(row, line.time()));
         }
+    }
+
+    private void addUser(Row row, String user) {
+        row.users.set(grouping == Grouping.USER ? 0 : number(names.user(user)));
     }
 
     private int number(String user) {
@@ -161,12 +200,12 @@ public final class Totals {
     }
 
     /** Sign-ins have no resource and no host, and make no row there. */
-    private Optional<String> key(Line line) {
+    private Optional<String> key(Line line, long time) {
         return switch (grouping) {
             case USER -> Optional.of(names.user(line.user()));
             case RESOURCE -> Optional.of(line.resource()).filter(id -> !id.isEmpty());
             case HOST -> Optional.of(line.host()).filter(id -> !id.isEmpty());
-            case DAY -> Optional.of(dayOf(line.time()));
+            case DAY -> Optional.of(dayOf(time));
         };
     }
 

@@ -35,6 +35,9 @@ import java.util.Optional;
  */
 record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandEvents events) {
 
+    static final String PRELAUNCH = "prelaunch";
+    static final String EXISTING_SESSION = "existing-session";
+
     void derive() {
         if (command instanceof AssignSession asked && outcome.reply() instanceof Refusal refusal) {
             refused(asked.wish(), refusal);
@@ -91,8 +94,8 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
 
     private void changed(Session session, SessionChange change) {
         switch (change) {
-            case GRANTED -> launched(session, session.isPrelaunched() ? "prelaunch" : "new-session");
-            case REGRANTED -> launched(session, "existing-session");
+            case GRANTED -> launched(session, session.isPrelaunched() ? PRELAUNCH : "new-session");
+            case REGRANTED -> launched(session, EXISTING_SESSION);
             case REDEEMED -> add(AccessKind.CONNECT, session, ticketResource(session), "ticket");
             case OBSERVED, ADOPTED, LOST -> observed(session);
             case ENDED -> ended(session);

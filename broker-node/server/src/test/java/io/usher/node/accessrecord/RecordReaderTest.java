@@ -4,6 +4,8 @@ import static io.usher.node.accessrecord.SampleLog.read;
 import static io.usher.node.accessrecord.SampleLog.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.Answer;
+import io.usher.core.command.RecordLogon;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.host.ObservedState;
 import io.usher.node.accessrecord.RecordReader.EventPage;
@@ -131,6 +133,45 @@ class RecordReaderTest {
                 .containsExactly("h1 users=1 launches=1 refused=0 PT30M");
         assertThat(totals(filter(Long.MAX_VALUE, "", "", "198.51.100.0/24"), Grouping.USER, "UTC"))
                 .containsExactly("bert users=1 launches=1 refused=0 PT11H30M");
+    }
+
+    @Test
+    void aConnectionFromBeforeThePeriodCountsFromItsStart() {
+        twoUsersWork();
+        log.elapse(Duration.ofDays(3));
+        log.refuse("carl");
+
+        assertThat(totals(hours(2, 4, ""), Grouping.USER, "UTC"))
+                .containsExactly("anna users=1 launches=0 refused=0 PT1H", "bert users=1 launches=0 refused=0 PT2H");
+        assertThat(totals(hours(48, 50, ""), Grouping.DAY, "UTC"))
+                .containsExactly("2026-03-03 users=1 launches=0 refused=0 PT2H");
+        assertThat(totals(hours(48, 50, "anna"), Grouping.DAY, "UTC")).isEmpty();
+        assertThat(totals(hours(200, 210, ""), Grouping.DAY, "UTC"))
+                .as("the future")
+                .isEmpty();
+    }
+
+    private EventFilter hours(int from, int to, String user) {
+        return filter(SampleLog.START.plus(Duration.ofHours(to)).toEpochMilli(), user, "", "")
+                .since(SampleLog.START.plus(Duration.ofHours(from)).toEpochMilli());
+    }
+
+    @Test
+    void theDownloadAndTheConnectionsOfAFileAreOneLaunch() {
+        for (int file = 0; file < 2; file++) {
+            log.elapse(Duration.ofMinutes(6));
+            log.commit(SampleLog.launch("anna", "desktop", "192.0.2.1"));
+            log.connect("anna", "desktop", "192.0.2.1");
+            log.connect("anna", "desktop", "192.0.2.1");
+        }
+        for (int tab = 0; tab < 2; tab++) {
+            var granted = (Answer.Granted)
+                    log.commit(SampleLog.launch("bert", "desktop", "192.0.2.2")).reply();
+            log.commit(new RecordLogon(granted.session(), "cn:portal", false));
+        }
+
+        assertThat(totals(EventFilter.ALL, Grouping.USER, "UTC"))
+                .containsExactly("anna users=1 launches=2 refused=0 PT6M", "bert users=1 launches=2 refused=0 PT0S");
     }
 
     @Test
