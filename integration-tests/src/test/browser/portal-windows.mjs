@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { cp, rename } from "node:fs/promises";
 import { withBrowser } from "./browser.mjs";
-import { usherText } from "./commands.mjs";
+import { usher, usherText } from "./commands.mjs";
 import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
@@ -26,8 +26,8 @@ async function enterPassword(page, advice, password) {
 }
 
 async function withNewCertificate(page) {
-  const trust = async () => JSON.parse(await usherText("host", "get", "member", "--output=json")).host.trust;
-  const isFree = async () => JSON.parse(await usherText("session", "list", "--output=json")).sessions.length === 0;
+  const trust = async () => (await usher("host", "get", "member")).host.trust;
+  const isFree = async () => (await usher("session", "list")).sessions.length === 0;
   await step("a machine with another certificate and without the host's Kerberos key gets no logon", async () => {
     await until("Kerberos is on record", async () => (await trust()).proof === "PROOF_KERBEROS");
     await page.goto(portal);

@@ -93,6 +93,7 @@ import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
@@ -177,6 +178,7 @@ class CommandCompletenessTest {
                         new GatewayGrpc(calls),
                         new SettingsGrpc(calls),
                         new HostGrpc(calls, watches),
+                        new HostIdentityGrpc(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new ActionGrpc(calls),
                         new BindingGrpc(calls),

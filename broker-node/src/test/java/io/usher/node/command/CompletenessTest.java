@@ -12,6 +12,7 @@ import io.usher.proto.v1.CreateResourceResponse;
 import io.usher.proto.v1.GetAuthorityStatusResponse;
 import io.usher.proto.v1.GetClusterStatusResponse;
 import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListFoldersResponse;
 import io.usher.proto.v1.ListInstalledApplicationsResponse;
@@ -145,6 +146,7 @@ class CompletenessTest {
             "session reset s --yes",
             "host reboot h --yes",
             "host check h",
+            "host trust h --yes",
             "host start h",
             "host stop h",
             "host reset h --yes",
@@ -241,6 +243,12 @@ class CompletenessTest {
 
             broker.answer("GetHost", GetHostResponse.getDefaultInstance());
             Run.against(broker, "host", "check", "h");
+            broker.answer(
+                    "GetHost",
+                    GetHostResponse.newBuilder()
+                            .setHost(Host.newBuilder().setAgentlessAddress("h:3389"))
+                            .build());
+            Run.against(broker, "host", "trust", "h", "--certificate", "0".repeat(64));
 
             assertThat(broker.asked().stream().map(FakeBroker.Asked::method).collect(Collectors.toSet()))
                     .containsExactlyInAnyOrderElementsOf(methods);

@@ -103,7 +103,10 @@ class AgentlessStories {
         site.run("host enable shadow");
 
         xrdp.useCertificate(issue("another.example"));
-        assertThat(visit(ALICE, SHADOW_COLOUR).getName()).isNotEqualTo(refused);
+        Waiting.until("the earlier window is gone", LIMIT, () -> !shows(SHADOW_COLOUR));
+        lab.connect(ALICE, gatewayMachine.gateway(), 0);
+        Waiting.until("alice sees the other host", LIMIT, () -> shows(SHADOW_COLOUR));
+        site.awaitState(refused, Session.State.STATE_ENDED);
         site.awaitHost(xrdp, "is unhealthy", host -> host.getHealth().getState() == HostHealth.State.STATE_UNHEALTHY);
 
         site.run("host trust xrdp --yes");
