@@ -171,6 +171,18 @@ async function aNewCertificateIsTrusted(page) {
   await page.getByText("Trusted (administrator)").waitFor();
 }
 
+async function aLockoutNeedsAConfirmation(page) {
+  await site.call("RoleService/GrantRole", { identity: "ou:portals", role: "ROLE_PORTAL" });
+  await page.goto(`${address}#view=roles`);
+  await page.getByRole("button", { name: /^Revoke portal from/ }).click();
+  await page.getByText("no portal left, nobody can sign in").waitFor();
+  assert.ok(await page.getByRole("button", { name: "Revoke", exact: true }).isDisabled());
+  await fitsEverywhere(page, "lockout");
+  await page.getByLabel("Allow a lockout").check();
+  await confirm(page, "Revoke");
+  await page.getByText("No roles have been granted.").waitFor();
+}
+
 async function aStoppedGatewayIsRemoved(page) {
   const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
   const gateway = {
@@ -242,7 +254,7 @@ await withBrowser(async (browser) => {
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
-    aNewCertificateIsTrusted
+    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation
   ]) {
     await story(page).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

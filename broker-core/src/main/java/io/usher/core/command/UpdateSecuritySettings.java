@@ -17,6 +17,9 @@ public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySet
         if (security.groupsFollowDomains() || security.restrictAuditors()) {
             return FeatureLevel.ACCOUNT_PROTECTION;
         }
+        if (security.preventLockouts()) {
+            return FeatureLevel.ACCOUNT_PROTECTION;
+        }
         return security.verifyAgentlessHosts() ? FeatureLevel.HOST_IDENTITY : FeatureLevel.SECURITY;
     }
 }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param verifyAgentlessHosts whether agentless hosts must present their recorded identity
  * @param groupsFollowDomains whether the rule for the domains of users also applies to groups where that grants access
  * @param restrictAuditors whether auditors need the role reporter to read sign-ins and decisions
+ * @param preventLockouts whether a revocation that locks everybody out is refused unless it is confirmed
  */
 public record SecuritySettings(
         boolean strict,
@@ -30,7 +31,8 @@ public record SecuritySettings(
         SecondFactorPolicy secondFactor,
         @AddedLater(level = 5) boolean verifyAgentlessHosts,
         @AddedLater(level = 5) boolean groupsFollowDomains,
-        @AddedLater(level = 5) boolean restrictAuditors) {
+        @AddedLater(level = 5) boolean restrictAuditors,
+        @AddedLater(level = 5) boolean preventLockouts) {
 
     private static final Pattern PORTAL_URL =
             Pattern.compile("(https://(([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?)?");
@@ -63,6 +65,7 @@ public record SecuritySettings(
                 accessRecordRetentionDays,
                 portalUrl,
                 secondFactor,
+                false,
                 false,
                 false,
                 false);
@@ -108,7 +111,8 @@ public record SecuritySettings(
                 secondFactor,
                 verifyAgentlessHosts,
                 groupsFollowDomains,
-                restrictAuditors);
+                restrictAuditors,
+                preventLockouts);
     }
 
     /** The same settings with another policy for second factors. */
@@ -123,6 +127,7 @@ public record SecuritySettings(
                 policy,
                 verifyAgentlessHosts,
                 groupsFollowDomains,
-                restrictAuditors);
+                restrictAuditors,
+                preventLockouts);
     }
 }

@@ -123,6 +123,7 @@ public final class Advice {
         advice.put(
                 ErrorReason.ERROR_REASON_FOLDER_NOT_EMPTY, "see 'usher folder list' and 'usher resource list -o wide'");
         advice.put(ErrorReason.ERROR_REASON_CHANGE_NOT_FOUND, "see 'usher audit list'");
+        advice.put(ErrorReason.ERROR_REASON_LOCKOUT, "add a replacement first, or confirm with --allow-lockout");
         advice.put(ErrorReason.ERROR_REASON_NOT_REVERTIBLE, "see the change with 'usher audit list -o json'");
         advice.put(
                 ErrorReason.ERROR_REASON_TOKEN_KEYS_UNKNOWN,

@@ -8,6 +8,7 @@ import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.api.security.Lockouts;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.ListAuditEntriesRequest;
@@ -56,13 +57,18 @@ public final class AuditGrpc extends AuditServiceGrpc.AuditServiceImplBase {
             return call.read(Freshness.LINEARIZABLE, view -> Reversals.of(view, request.getPosition()))
                     .thenCompose(found -> found.value().isDone()
                             ? CompletableFuture.completedFuture(reverted(call.header(found), found.value()))
-                            : revert(call, found.value(), request.getRequestId()));
+                            : revert(call, found.value(), request));
         });
     }
 
-    private static CompletionStage<RevertChangeResponse> revert(Call call, Reversals reverting, String requestId) {
-        return call.submitReverting(reverting.entry().position(), reverting.command(), requestId)
-                .thenApply(committed -> reverted(call.header(committed), reverting));
+    private static CompletionStage<RevertChangeResponse> revert(
+            Call call, Reversals reverting, RevertChangeRequest request) {
+        return Lockouts.check(call, reverting.command(), request)
+                .thenCompose(warnings -> call.submitReverting(
+                                reverting.entry().position(), reverting.command(), request.getRequestId())
+                        .thenApply(committed -> reverted(call.header(committed), reverting).toBuilder()
+                                .addAllWarnings(warnings)
+                                .build()));
     }
 
     private static RevertChangeResponse reverted(ResponseHeader header, Reversals reverting) {

@@ -12,6 +12,7 @@ import io.usher.node.api.call.Page;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.mapping.RoleMapping;
+import io.usher.node.api.security.Lockouts;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.CallerIdentity;
@@ -57,10 +58,12 @@ public final class RoleGrpc extends RoleServiceGrpc.RoleServiceImplBase {
     public void revokeRole(RevokeRoleRequest request, StreamObserver<RevokeRoleResponse> observer) {
         calls.answer(request, observer, call -> {
             RevokeRole command = RoleMapping.toCommand(request);
-            return call.submit(command, request.getRequestId())
-                    .thenApply(committed -> RevokeRoleResponse.newBuilder()
-                            .setHeader(call.header(committed))
-                            .build());
+            return Lockouts.check(call, command, request)
+                    .thenCompose(warnings -> call.submit(command, request.getRequestId())
+                            .thenApply(committed -> RevokeRoleResponse.newBuilder()
+                                    .setHeader(call.header(committed))
+                                    .addAllWarnings(warnings)
+                                    .build()));
         });
     }
 

@@ -41,7 +41,11 @@ final class SettingsDispatcher {
             case DELETE_NOTIFICATION_RULE ->
                 answer(change.getDeleteNotificationRule(), new NotificationGrpc(calls)::deleteNotificationRule);
             case GRANT_ROLE -> answer(change.getGrantRole(), new RoleGrpc(calls)::grantRole);
-            case REVOKE_ROLE -> answer(change.getRevokeRole(), new RoleGrpc(calls)::revokeRole);
+            // Lockouts are checked for the whole batch, which may grant the role again.
+            case REVOKE_ROLE ->
+                answer(
+                        change.getRevokeRole().toBuilder().setAllowLockout(true).build(),
+                        new RoleGrpc(calls)::revokeRole);
             case UPDATE_SITE ->
                 answer(
                         change.getUpdateSite(),

@@ -20,6 +20,7 @@ import io.usher.node.api.call.Update;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.security.Lockouts;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ChangeSettingsResponse;
@@ -75,7 +76,10 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
 
     /** The commands that the changes translate to, or why some of them are refused. */
     private record Draft(
-            RequestId request, List<Command> commands, SortedMap<Integer, StatusRuntimeException> refused) {}
+            RequestId request,
+            List<Command> commands,
+            SortedMap<Integer, StatusRuntimeException> refused,
+            Lockouts lockouts) {}
 
     /** One request, tried again when an object changes between the draft and its place in the log. */
     private final class Attempt {
@@ -106,11 +110,13 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
                 if (!draft.refused().isEmpty()) {
                     return CompletableFuture.failedFuture(StatusMapping.ofChanges(draft.refused()));
                 }
+                List<String> warnings = draft.lockouts().require(request);
                 return call.submit(new ChangeSettings(draft.commands(), wanted), draft.request())
                         .thenCompose(committed -> isConflict(committed.reply()) && round < ids.size()
                                 ? run(round + 1)
                                 : CompletableFuture.completedFuture(ChangeSettingsResponse.newBuilder()
                                         .setHeader(call.header(Call.accepted(committed)))
+                                        .addAllWarnings(warnings)
                                         .build()));
             });
         }
@@ -123,7 +129,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
                 }
                 if (!isConflict(known.get())) {
                     // A retry: the log has the answer, and compares what was asked for.
-                    return new Draft(id, List.of(), new TreeMap<>());
+                    return new Draft(id, List.of(), new TreeMap<>(), Lockouts.of(view, List.of()));
                 }
             }
             return draft(view, ids.get(ids.size() - 1));
@@ -136,7 +142,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
             SettingsDispatcher services = new SettingsDispatcher(new Calls(broker, calls.headers(), calls.settings()));
             SortedMap<Integer, StatusRuntimeException> refused = new TreeMap<>();
             context.run(() -> makeAll(services, refused));
-            return new Draft(id, broker.commands(), refused);
+            return new Draft(id, broker.commands(), refused, Lockouts.of(view, broker.commands()));
         }
 
         /** Notes every mistake, but not those that follow from an earlier one. */

@@ -2,8 +2,20 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.RecordHostIdentity;
+import io.usher.core.command.UpdateHost;
+import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostIdentity;
+import io.usher.core.model.host.HostPolicy;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.IdentityProof;
+import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.security.SecuritySettings;
 import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest.Answer;
@@ -12,9 +24,12 @@ import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.ListUserResourcesRequest;
 import io.usher.proto.v1.PrepareLogonRequest;
+import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -113,6 +128,54 @@ class SignedInUserTest extends SignedInSite {
                         .setAccount("vera")
                         .setPasswordExpired(true)
                         .setChangeRefusal("too short")
+                        .build());
+    }
+
+    @Test
+    void theGatewayOfAnAgentlessHostDoesNotChooseWhoGetsThePassword() {
+        HostId host = new HostId("lab-1");
+        String recorded = "a".repeat(64);
+        broker.apply(new RaiseFeatureLevel(FeatureLevel.HOST_IDENTITY));
+        broker.apply(new UpdateSecuritySettings(
+                Optional.empty(),
+                new SecuritySettings(
+                        false,
+                        false,
+                        Duration.ofHours(1),
+                        Duration.ZERO,
+                        1,
+                        "",
+                        SecondFactorPolicy.OFF,
+                        /* verifyAgentlessHosts= */ true,
+                        false,
+                        false,
+                        false)));
+        broker.apply(new UpdateHost(
+                host,
+                Optional.empty(),
+                new HostSettings(
+                        HostPolicy.INHERITED,
+                        LogonControl.ENABLED,
+                        "",
+                        List.of(),
+                        List.of(),
+                        Optional.of("win1:3389"))));
+        broker.apply(new RecordHostIdentity(host, new HostIdentity(recorded, true), IdentityProof.NONE));
+        agents.answers.put(
+                "lab-1",
+                outcome(Outcome.OUTCOME_DONE).toBuilder()
+                        .setLogon(PrepareLogonResponse.newBuilder()
+                                .setAccount("vera@other.example")
+                                .setHostName("other.example")
+                                .setCertificateSha256(ByteString.fromHex("b".repeat(64))))
+                        .build());
+
+        assertThat(logons.prepareLogon(logon("vera", "lab").build()))
+                .isEqualTo(PrepareLogonResponse.newBuilder()
+                        .setAccount("vera")
+                        .setHostName("win1")
+                        .setHostToVerify("hosts/lab-1")
+                        .setCertificateSha256(ByteString.fromHex(recorded))
                         .build());
     }
 }

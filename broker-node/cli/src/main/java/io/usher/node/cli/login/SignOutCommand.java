@@ -7,6 +7,7 @@ import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.security.LockoutOption;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.ActionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
@@ -14,6 +15,7 @@ import io.usher.proto.v1.JoinToken.Purpose;
 import io.usher.proto.v1.RequestActionsRequest;
 import io.usher.proto.v1.RequestActionsResponse;
 import io.usher.proto.v1.RevokeCertificatesRequest;
+import io.usher.proto.v1.RevokeCertificatesResponse;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SignOutUserRequest;
 import io.usher.proto.v1.SignOutUserResponse;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,6 +45,9 @@ public final class SignOutCommand extends DestructiveCommand {
             description = "Also revoke the user's certificates, whose name must be spelled exactly like USER, and"
                     + " disconnect all of the user's RDP clients. For administrators.")
     private boolean all;
+
+    @Mixin
+    private LockoutOption lockout;
 
     @Override
     public String question() {
@@ -68,13 +74,14 @@ public final class SignOutCommand extends DestructiveCommand {
     /** Returns false if the site's certificates come from another CA. */
     private boolean revokeCertificates(BrokerClient broker) {
         try {
-            broker.call(
-                    EnrollmentServiceGrpc.getRevokeCertificatesMethod(),
-                    RevokeCertificatesRequest.newBuilder()
-                            .setPurpose(Purpose.PURPOSE_USER)
-                            .setId(user)
-                            .setRequestId(requestIdOf("revoke"))
-                            .build());
+            RevokeCertificatesRequest request = RevokeCertificatesRequest.newBuilder()
+                    .setPurpose(Purpose.PURPOSE_USER)
+                    .setId(user)
+                    .setRequestId(requestIdOf("revoke"))
+                    .build();
+            RevokeCertificatesResponse response =
+                    broker.call(EnrollmentServiceGrpc.getRevokeCertificatesMethod(), lockout.addTo(request, this));
+            LockoutOption.warn(this, response.getWarningsList());
             return true;
         } catch (CallFailedException e) {
             if (!e.reason().equals(Optional.of("ENROLLMENT_NOT_SERVED"))) {

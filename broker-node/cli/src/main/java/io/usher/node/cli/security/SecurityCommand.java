@@ -40,6 +40,7 @@ public final class SecurityCommand extends CommandGroup {
                     Column.of("STRICT", settings -> yesOrNo(settings.getStrict())),
                     Column.of("HOST-ACCOUNT-ROLES", settings -> yesOrNo(settings.getHostAccountRoles())),
                     Column.of("VERIFY-AGENTLESS", settings -> yesOrNo(settings.getVerifyAgentlessHosts())),
+                    Column.of("PREVENT-LOCKOUTS", settings -> yesOrNo(settings.getPreventLockouts())),
                     Column.of("SIGN-IN-LIFETIME", settings -> Wording.span(settings.getSignInLifetime())),
                     Column.of("IDLE-TIMEOUT", settings -> Wording.timeout(true, settings.getSignInIdleTimeout())),
                     Column.of("RECORD-DAYS", settings -> Integer.toString(settings.getAccessRecordRetentionDays())),
@@ -101,6 +102,12 @@ public final class SecurityCommand extends CommandGroup {
         private Optional<Boolean> verifyAgentlessHosts = Optional.empty();
 
         @Option(
+                names = "--prevent-lockouts",
+                negatable = true,
+                description = "Require --allow-lockout for a revocation that locks everybody out.")
+        private Optional<Boolean> preventLockouts = Optional.empty();
+
+        @Option(
                 names = "--sign-in-lifetime",
                 paramLabel = "DURATION",
                 converter = ConnectionOptions.DurationConverter.class,
@@ -152,6 +159,7 @@ public final class SecurityCommand extends CommandGroup {
                     .set("strict", strict, settings::setStrict)
                     .set("host_account_roles", hostAccountRoles, settings::setHostAccountRoles)
                     .set("verify_agentless_hosts", verifyAgentlessHosts, settings::setVerifyAgentlessHosts)
+                    .set("prevent_lockouts", preventLockouts, settings::setPreventLockouts)
                     .set("sign_in_lifetime", lifetime.map(Update::proto), settings::setSignInLifetime)
                     .set("sign_in_idle_timeout", idleTimeout.map(Update::proto), settings::setSignInIdleTimeout)
                     .set("groups_follow_domains", groupsFollowDomains, settings::setGroupsFollowDomains)

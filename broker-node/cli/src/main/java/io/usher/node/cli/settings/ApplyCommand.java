@@ -10,10 +10,13 @@ import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.AppliedTable;
 import io.usher.node.cli.power.PowerChecks;
+import io.usher.node.cli.security.LockoutOption;
 import io.usher.proto.v1.ChangeSettingsRequest;
+import io.usher.proto.v1.ChangeSettingsResponse;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsCopy;
+import io.usher.proto.v1.SettingsServiceGrpc;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -57,6 +60,9 @@ public final class ApplyCommand extends ChangeCommand {
     @Mixin
     private Confirmation confirmation;
 
+    @Mixin
+    private LockoutOption lockout;
+
     @Override
     public OutputFormat defaultFormat() {
         return OutputFormat.TABLE;
@@ -73,12 +79,18 @@ public final class ApplyCommand extends ChangeCommand {
         settings.warnings().stream().limit(MAX_PROBLEMS).forEach(warning -> printNote("warning: " + warning));
         confirmDeletions(plan);
         plan.forEach(change -> change.request().ifPresent(request -> checkPower(broker, request)));
-        ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId());
+        ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), request -> send(broker, request));
         print(outcome.changes(), printer);
         outcome.remark().ifPresent(this::printNote);
         outcome.requireDone("cannot apply the settings");
         outcome.summarize(printer, ChangeVerb.APPLY);
         return ExitCode.DONE;
+    }
+
+    private void send(BrokerClient broker, ChangeSettingsRequest request) {
+        ChangeSettingsResponse response =
+                broker.call(SettingsServiceGrpc.getChangeSettingsMethod(), lockout.addTo(request, this));
+        LockoutOption.warn(this, response.getWarningsList());
     }
 
     private static void requireNoProblem(List<String> problems) {

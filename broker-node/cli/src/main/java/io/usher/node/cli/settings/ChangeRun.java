@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,8 +43,10 @@ public final class ChangeRun {
 
     private final List<PlannedChange> plan;
     private final BrokerClient broker;
+    private final Consumer<ChangeSettingsRequest> send;
 
-    private ChangeRun(List<PlannedChange> plan, BrokerClient broker) {
+    private ChangeRun(List<PlannedChange> plan, BrokerClient broker, Consumer<ChangeSettingsRequest> send) {
+        this.send = send;
         this.plan = plan;
         this.broker = broker;
     }
@@ -133,7 +136,20 @@ public final class ChangeRun {
      * @param requestId the id under which it can be repeated; empty for a new one
      */
     public static Outcome of(List<PlannedChange> plan, BrokerClient broker, Optional<String> requestId) {
-        ChangeRun run = new ChangeRun(plan, broker);
+        return of(
+                plan,
+                broker,
+                requestId,
+                request -> broker.call(SettingsServiceGrpc.getChangeSettingsMethod(), request));
+    }
+
+    /** @param send makes the call that applies the changes together */
+    static Outcome of(
+            List<PlannedChange> plan,
+            BrokerClient broker,
+            Optional<String> requestId,
+            Consumer<ChangeSettingsRequest> send) {
+        ChangeRun run = new ChangeRun(plan, broker, send);
         String id = requestId.orElseGet(() -> UUID.randomUUID().toString());
         Optional<Outcome> refusal = run.tryEach(step -> step.followUp().map(FollowUp::trial));
         if (refusal.isPresent()) {
@@ -158,13 +174,11 @@ public final class ChangeRun {
             return new Outcome(done(), List.of(), Optional.empty(), true);
         }
         try {
-            broker.call(
-                    SettingsServiceGrpc.getChangeSettingsMethod(),
-                    ChangeSettingsRequest.newBuilder()
-                            .addAllChanges(changing.stream()
-                                    .map(step -> step.request().orElseThrow())
-                                    .toList())
-                            .build());
+            send.accept(ChangeSettingsRequest.newBuilder()
+                    .addAllChanges(changing.stream()
+                            .map(step -> step.request().orElseThrow())
+                            .toList())
+                    .build());
             return new Outcome(done(), List.of(), Optional.empty(), true);
         } catch (CallFailedException e) {
             if (isUnsupported(e.details().decisive())) {

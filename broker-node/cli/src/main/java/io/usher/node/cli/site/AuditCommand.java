@@ -16,6 +16,7 @@ import io.usher.node.cli.option.WatchStartOption;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.AuditTable;
+import io.usher.node.cli.security.LockoutOption;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.ListAuditEntriesRequest;
 import io.usher.proto.v1.ListAuditEntriesResponse;
@@ -205,6 +206,9 @@ public final class AuditCommand extends CommandGroup {
                 description = "The change, as 'usher audit list' shows it; 812-1 if revision 812 has several.")
         private String revision = "";
 
+        @Mixin
+        private LockoutOption lockout;
+
         @Override
         public String caution() {
             return "overwrites current settings";
@@ -218,6 +222,7 @@ public final class AuditCommand extends CommandGroup {
         @Override
         public ExitCode change(BrokerClient broker, Printer printer) {
             RevertChangeResponse response = revert(broker);
+            LockoutOption.warn(this, response.getWarningsList());
             printer.removed(response, response.getObject());
             printer.summary(ChangeVerb.REVERT, "change " + revision + " of " + response.getObject());
             return ExitCode.DONE;
@@ -227,7 +232,11 @@ public final class AuditCommand extends CommandGroup {
             try {
                 return broker.call(
                         AuditServiceGrpc.getRevertChangeMethod(),
-                        RevertChangeRequest.newBuilder().setPosition(revision).build());
+                        lockout.addTo(
+                                RevertChangeRequest.newBuilder()
+                                        .setPosition(revision)
+                                        .build(),
+                                this));
             } catch (CallFailedException e) {
                 if (!e.details().decisive().reason().equals(Optional.of("ETAG_MISMATCH"))) {
                     throw e;

@@ -8,10 +8,13 @@ import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.security.LockoutOption;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.JoinToken.Purpose;
 import io.usher.proto.v1.RevokeCertificatesRequest;
+import io.usher.proto.v1.RevokeCertificatesResponse;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The verb for certificates that the site's CA has issued. */
@@ -42,6 +45,9 @@ public final class CertificateCommand extends CommandGroup {
         @Parameters(index = "1", paramLabel = "NAME", description = "Id of the host, or name of the gateway or user.")
         private String name = "";
 
+        @Mixin
+        private LockoutOption lockout;
+
         @Override
         public String question() {
             return "Revoke all certificates of " + who() + "?";
@@ -53,14 +59,14 @@ public final class CertificateCommand extends CommandGroup {
 
         @Override
         public ExitCode change(BrokerClient broker, Printer printer) {
-            printer.removed(
-                    broker.call(
-                            EnrollmentServiceGrpc.getRevokeCertificatesMethod(),
-                            RevokeCertificatesRequest.newBuilder()
-                                    .setPurpose(purpose)
-                                    .setId(name)
-                                    .build()),
-                    who());
+            RevokeCertificatesRequest request = RevokeCertificatesRequest.newBuilder()
+                    .setPurpose(purpose)
+                    .setId(name)
+                    .build();
+            RevokeCertificatesResponse response =
+                    broker.call(EnrollmentServiceGrpc.getRevokeCertificatesMethod(), lockout.addTo(request, this));
+            LockoutOption.warn(this, response.getWarningsList());
+            printer.removed(response, who());
             printer.summary(ChangeVerb.REVOKE, "all certificates of " + who());
             return ExitCode.DONE;
         }

@@ -11,6 +11,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.CallerTable;
 import io.usher.node.cli.output.table.RoleGrantTable;
+import io.usher.node.cli.security.LockoutOption;
 import io.usher.node.cli.verb.ListCommand;
 import io.usher.proto.v1.GetCallerRequest;
 import io.usher.proto.v1.GetCallerResponse;
@@ -18,10 +19,12 @@ import io.usher.proto.v1.GrantRoleRequest;
 import io.usher.proto.v1.GrantRoleResponse;
 import io.usher.proto.v1.ListRoleGrantsResponse;
 import io.usher.proto.v1.RevokeRoleRequest;
+import io.usher.proto.v1.RevokeRoleResponse;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.RoleServiceGrpc;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The verbs for roles. */
@@ -98,6 +101,9 @@ public final class RoleCommand extends CommandGroup {
         @Parameters(index = "1", paramLabel = "IDENTITY", description = "The identity, as 'usher role list' shows it.")
         private String identity = "";
 
+        @Mixin
+        private LockoutOption lockout;
+
         @Override
         public String question() {
             return "Revoke the role " + RoleGrantTable.word(role) + " from " + identity + "?";
@@ -105,14 +111,14 @@ public final class RoleCommand extends CommandGroup {
 
         @Override
         public ExitCode change(BrokerClient broker, Printer printer) {
-            printer.removed(
-                    broker.call(
-                            RoleServiceGrpc.getRevokeRoleMethod(),
-                            RevokeRoleRequest.newBuilder()
-                                    .setRole(role)
-                                    .setIdentity(identity)
-                                    .build()),
-                    RoleGrantTable.word(role) + " " + identity);
+            RevokeRoleRequest request = RevokeRoleRequest.newBuilder()
+                    .setRole(role)
+                    .setIdentity(identity)
+                    .build();
+            RevokeRoleResponse response =
+                    broker.call(RoleServiceGrpc.getRevokeRoleMethod(), lockout.addTo(request, this));
+            LockoutOption.warn(this, response.getWarningsList());
+            printer.removed(response, RoleGrantTable.word(role) + " " + identity);
             printer.summary(ChangeVerb.REVOKE, "role " + RoleGrantTable.word(role) + " from " + identity);
             return ExitCode.DONE;
         }

@@ -5,11 +5,13 @@ import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer.JoinTokenAnswer;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.Refusal.Detail;
+import io.usher.core.command.RevokeCertificates;
 import io.usher.core.model.security.JoinToken;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.api.security.Lockouts;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Freshness;
@@ -122,11 +124,14 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
             RevokeCertificatesRequest request, StreamObserver<RevokeCertificatesResponse> observer) {
         calls.answer(request, observer, call -> {
             authority();
-            return revocations
-                    .revoke(call, JoinTokenMapping.toCommand(request), request.getRequestId())
-                    .thenApply(committed -> RevokeCertificatesResponse.newBuilder()
-                            .setHeader(call.header(committed))
-                            .build());
+            RevokeCertificates command = JoinTokenMapping.toCommand(request);
+            return Lockouts.check(call, command, request)
+                    .thenCompose(warnings -> revocations
+                            .revoke(call, command, request.getRequestId())
+                            .thenApply(committed -> RevokeCertificatesResponse.newBuilder()
+                                    .setHeader(call.header(committed))
+                                    .addAllWarnings(warnings)
+                                    .build()));
         });
     }
 

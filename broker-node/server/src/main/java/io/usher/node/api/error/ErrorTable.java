@@ -97,6 +97,7 @@ final class ErrorTable {
                 "LAST_ADMINISTRATOR",
                 Code.FAILED_PRECONDITION,
                 "{identity} is the last administrator in the role table; make another identity administrator first");
+        row("LOCKOUT", Code.FAILED_PRECONDITION, "{consequence}; add a replacement first, or allow the lockout");
         row("CHANGE_NOT_FOUND", Code.NOT_FOUND, "change {position} is not in the audit log; list the audit log");
         row(
                 "NOT_REVERTIBLE",

@@ -43,7 +43,8 @@ final class SecuritySettingsMapping {
                 secondFactor.get(),
                 given.getVerifyAgentlessHosts(),
                 given.getGroupsFollowDomains(),
-                given.getRestrictAuditors());
+                given.getRestrictAuditors(),
+                given.getPreventLockouts());
     }
 
     static io.usher.proto.v1.SecuritySettings toProto(Site site) {
@@ -60,6 +61,7 @@ final class SecuritySettingsMapping {
                 .setSignInIdleTimeout(Times.of(settings.signInIdleTimeout()))
                 .setAccessRecordRetentionDays(settings.accessRecordRetentionDays())
                 .setPortalUrl(settings.portalUrl())
+                .setPreventLockouts(settings.preventLockouts())
                 .setVerifyAgentlessHosts(settings.verifyAgentlessHosts())
                 .build();
     }

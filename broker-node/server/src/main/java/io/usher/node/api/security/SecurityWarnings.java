@@ -43,6 +43,7 @@ public final class SecurityWarnings {
                 .forEach(pool -> warnings.add("the resources of pool " + pool + " block different"
                         + " transfers, so users can bypass a block through another resource; give them the same"
                         + " --block-transfer, or pools of their own"));
+        Lockouts.settingWarning(view).ifPresent(warnings::add);
         warnings.addAll(HostIdentityWarnings.of(view));
         warnings.addAll(new LockedOutMachines(view).warnings());
         return warnings;

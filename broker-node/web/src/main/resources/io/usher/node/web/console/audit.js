@@ -3,6 +3,7 @@ import { ask } from "./api.js";
 import { described, isAboutFields, thing } from "./audit-words.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
+import { withLockoutGuard } from "./lockout.js";
 import { pager, selectFilter, textFilter } from "./paging.js";
 import { clock, count } from "./words.js";
 
@@ -41,7 +42,7 @@ export function show({ entries, nextPageToken, totalSize, revertedPositions, for
 
 // A change, see dialog.js.
 export function undo(entry) {
-  return {
+  const change = {
     title: `Undo change ${entry.position}`, verb: "Undo", method: "AuditService/RevertChange", isGrave: true,
     done: "Change undone.",
     about: `${described(entry)}. Restores the previous settings, removes created objects `
@@ -49,6 +50,7 @@ export function undo(entry) {
     request: () => ({ position: entry.position }),
     command: () => ["audit", "revert", entry.position, "--yes"]
   };
+  return entry.command === "GrantRole" ? withLockoutGuard(change) : change;
 }
 
 // Neither the site itself nor a caller without TLS has an identity.

@@ -3,6 +3,7 @@ import { link } from "./address.js";
 import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { actions, bdi, card, element, heading, remark, table } from "./dom.js";
+import { withLockoutGuard } from "./lockout.js";
 import { isolated, plain } from "./words.js";
 
 /** @typedef {{ identity: string, role: string }} Grant */
@@ -14,6 +15,8 @@ const ROLES = [
   ["ROLE_AUDITOR", "auditor: reads, and changes nothing"],
   ["ROLE_ADMIN", "admin: everything"]
 ];
+
+const ESSENTIAL_ROLES = ["ROLE_ADMIN", "ROLE_AGENT", "ROLE_GATEWAY", "ROLE_PORTAL"];
 
 /** @param {{ page: string }} choice */
 export function read({ page }) {
@@ -52,10 +55,11 @@ export function grantRole() {
 
 /** @param {Grant} grant */
 export function revokeRole({ identity, role }) {
-  return {
+  const change = {
     title: `Revoke ${plain(role, "ROLE_")} from ${isolated(identity)}`, verb: "Revoke", isGrave: true,
     method: "RoleService/RevokeRole",
     request: () => ({ identity, role }),
     command: () => ["role", "revoke", plain(role, "ROLE_"), identity, "--yes"]
   };
+  return ESSENTIAL_ROLES.includes(role) ? withLockoutGuard(change) : change;
 }
