@@ -7,6 +7,7 @@ import com.google.protobuf.util.Timestamps;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
+import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RenewCertificate;
@@ -18,10 +19,12 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.JoinTokenSettings;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.node.api.Errors;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
@@ -39,6 +42,7 @@ import io.usher.node.pki.Purpose;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.LocalReplicatedBroker;
+import io.usher.proto.v1.EnrollRequest;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.RenewCertificateRequest;
 import io.usher.proto.v1.RenewCertificateResponse;
@@ -131,6 +135,39 @@ class RenewalTest {
         site.apply(new RevokeCertificates("cn:alice", "ou:users"));
 
         assertThat(Errors.of(this::renew).reason()).isEqualTo("CERTIFICATE_REVOKED");
+    }
+
+    @Test
+    void aPersonCannotRenewWithoutEnd() {
+        for (int i = 0; i < Quota.CERTIFICATES.burst(); i++) {
+            renew();
+        }
+
+        assertThat(Errors.of(this::renew).reason()).isEqualTo("TOO_MANY_REQUESTS");
+    }
+
+    @Test
+    void aUsedUpJoinTokenCannotBePresentedWithoutEnd() {
+        setLogTime(Instant.now());
+        site.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
+        ByteString secret = ByteString.copyFromUtf8("secret");
+        JoinTokenSettings once =
+                new JoinTokenSettings(JoinPurpose.GATEWAY, Optional.empty(), Optional.empty(), List.of(), 1);
+        var created = site.apply(
+                new CreateJoinToken(once, JoinTokenMapping.hex(JoinTokenMapping.sha256(secret)), Optional.empty()));
+        EnrollRequest.Builder request = EnrollRequest.newBuilder()
+                .setJoinToken("joinTokens/" + created.position())
+                .setSecret(secret)
+                .setCertificateRequest(ByteString.copyFrom(CertificateRequest.of(keys)));
+        var enrollments = EnrollmentServiceGrpc.newBlockingStub(channel);
+        enrollments.enroll(request.setId("g1").build());
+        EnrollRequest again = request.setId("g2").build();
+
+        for (int i = 0; i < Quota.CERTIFICATES.burst(); i++) {
+            Errors.of(() -> enrollments.enroll(again));
+        }
+
+        assertThat(Errors.of(() -> enrollments.enroll(again)).reason()).isEqualTo("TOO_MANY_REQUESTS");
     }
 
     @Test
