@@ -75,7 +75,17 @@ final class SignInCommands {
         String browser = Integer.toString(chance.between(1, 2)).repeat(64);
         Optional<ProviderAccount> account = Optional.of(new ProviderAccount(browser, token));
         return chance.percent(50)
-                ? new CreateSignIn(token, claims)
+                ? plain(kind, token, claims)
                 : new CreateSignIn(token, claims, Optional.of(source), browser, "", "", account);
+    }
+
+    /** Some are steps of a password change. */
+    private static Command plain(int kind, String token, SignInClaims claims) {
+        String expired = "6".repeat(64);
+        return switch (kind) {
+            case 15 -> new CreateSignIn(expired, claims.withExpiredPassword());
+            case 16 -> new CreateSignIn(token, claims).afterPasswordChange(expired);
+            default -> new CreateSignIn(token, claims);
+        };
     }
 }
