@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /** The effect of health on placement as the manual describes it, on the image alone. */
 final class NaiveHealth {
 
-    private static final Set<HealthCause> NOT_RUNNING =
-            Set.of(HealthCause.RDP_SERVER_DOWN, HealthCause.SESSION_MANAGER_DOWN);
+    private static final Set<HealthCause> ALWAYS_CLOSED =
+            Set.of(HealthCause.RDP_SERVER_DOWN, HealthCause.SESSION_MANAGER_DOWN, HealthCause.UNTRUSTED_IDENTITY);
 
     private NaiveHealth() {}
 
     static boolean isClosed(StateImage image, Host host, boolean isForOwner) {
         List<HealthProblem> problems = host.health().problems();
-        return problems.stream().anyMatch(problem -> NOT_RUNNING.contains(problem.cause()))
+        return problems.stream().anyMatch(problem -> ALWAYS_CLOSED.contains(problem.cause()))
                 || (!problems.isEmpty() && !isForOwner && !failsOpen(image, host.pool()));
     }
 
