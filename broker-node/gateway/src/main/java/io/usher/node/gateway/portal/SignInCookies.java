@@ -64,14 +64,14 @@ final class SignInCookies {
     }
 
     Future<Optional<Visitor>> findInBackground(Exchange exchange) {
-        return find(exchange, exchange.cookie(NAME).orElse(""), true);
+        return find(exchange.cookie(NAME).orElse(""), true);
     }
 
     Future<Optional<Visitor>> find(Exchange exchange) {
-        return find(exchange, exchange.cookie(NAME).orElse(""), false);
+        return find(exchange.cookie(NAME).orElse(""), false);
     }
 
-    private Future<Optional<Visitor>> find(Exchange exchange, String cookie, boolean isBackground) {
+    private Future<Optional<Visitor>> find(String cookie, boolean isBackground) {
         String[] parts = cookie.split("\\.", 2);
         if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
             return Future.succeededFuture(Optional.empty());
@@ -167,7 +167,7 @@ final class SignInCookies {
 
     /** Signs in with the token of 'usher console': a sign-in to take over, or on a strict site a link to redeem. */
     Future<Visitor> adopt(Exchange exchange, String token) {
-        return find(exchange, token + ".", false)
+        return find(token + ".", false)
                 .compose(found -> found.isPresent() || !SignInToken.isWellFormed(token)
                         ? Future.succeededFuture(found)
                         : redeem(exchange, token))
