@@ -18,7 +18,9 @@ fuzz() {
   folder=".usher/fuzz/${class##*/}"
   path="$PWD/target/fuzzer/*:$PWD/${1%%/src/*}/target/test-classes:$PWD/broker-node/common/target/test-classes"
   mkdir -p "$folder/corpus"
-  if env --chdir="$folder" java -XX:+UseSerialGC -Xmx512m -cp "$path:$PWD/broker-node/target/usher/lib/*" \
+  # Jazzer's check of Unsafe fails on Netty's queues. Without Unsafe, the JVM checks the bounds.
+  if env --chdir="$folder" timeout --foreground --signal=KILL "$(($2 + 300))" \
+    java -XX:+UseSerialGC -Xmx512m -Dio.netty.noUnsafe=true -cp "$path:$PWD/broker-node/target/usher/lib/*" \
     com.code_intelligence.jazzer.Jazzer "--target_class=io.usher.node.testing.FuzzTarget\$Driver" \
     "--target_args=${class//\//.}" '--instrumentation_includes=io.usher.**:org.bouncycastle.asn1.**' \
     '--instrumentation_excludes=io.usher.proto.**' --coverage_report=coverage.txt \

@@ -64,8 +64,13 @@ class HostFailoverStories {
     }
 
     private void aUserAtThePortOfXrdpReceivesNothing(DesktopHost host, Assignment ofCarol) {
-        String listen =
-                "echo $$ >/tmp/impostor; exec socat -u TCP4-LISTEN:3390,bind=127.0.0.1,fork,reuseaddr - >/tmp/stolen";
+        // Bob agrees to TLS, and keeps what follows. The first packet has no secret, and the agent's probe sends it too.
+        String listen = """
+                cd /tmp && echo $$ >impostor && : >stolen
+                echo 030000130ED000000000000200080001000000 | basenc --base16 --decode >confirm
+                exec socat TCP4-LISTEN:3390,bind=127.0.0.1,fork,reuseaddr \
+                    'SYSTEM:head -c 19 >/dev/null; cat confirm; head -c 1 >>stolen'
+                """;
         host.start("impostor", List.of("runuser", "-u", BOB.name(), "--", "sh", "-c", listen));
         Waiting.until("bob listens", LIMIT, () -> host.isListening(DesktopHost.SESSION_PORT));
 
