@@ -10,7 +10,7 @@ public interface ServerVerifier {
     /** For a server whose account is not known. */
     ServerVerifier NONE = connection -> {};
 
-    /** @throws IOException if it is not the real server, or that cannot be found out */
+    /** Throws if it is not the real server, or that cannot be found out */
     void verify(HostConnection connection) throws IOException;
 
     default void verify(Socket socket) throws IOException {
