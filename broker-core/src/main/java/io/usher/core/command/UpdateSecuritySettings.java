@@ -14,10 +14,10 @@ public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySet
 
     @Override
     public FeatureLevel needs() {
-        if (security.groupsFollowDomains() || security.restrictAuditors()) {
-            return FeatureLevel.ACCOUNT_PROTECTION;
-        }
-        if (security.preventLockouts()) {
+        if (security.groupsFollowDomains()
+                || security.restrictAuditors()
+                || security.preventLockouts()
+                || security.closeTunnels()) {
             return FeatureLevel.ACCOUNT_PROTECTION;
         }
         return security.verifyAgentlessHosts() ? FeatureLevel.HOST_IDENTITY : FeatureLevel.SECURITY;

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param groupsFollowDomains whether the rule for the domains of users also applies to groups where that grants access
  * @param restrictAuditors whether auditors need the role reporter to read sign-ins and decisions
  * @param preventLockouts whether a revocation that locks everybody out is refused unless it is confirmed
+ * @param closeTunnels whether an RD Gateway tunnel closes when its sign-in ends
  */
 public record SecuritySettings(
         boolean strict,
@@ -32,7 +33,8 @@ public record SecuritySettings(
         @AddedLater(level = 5) boolean verifyAgentlessHosts,
         @AddedLater(level = 5) boolean groupsFollowDomains,
         @AddedLater(level = 5) boolean restrictAuditors,
-        @AddedLater(level = 5) boolean preventLockouts) {
+        @AddedLater(level = 5) boolean preventLockouts,
+        @AddedLater(level = 5) boolean closeTunnels) {
 
     private static final Pattern PORTAL_URL =
             Pattern.compile("(https://(([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?)?");
@@ -65,6 +67,7 @@ public record SecuritySettings(
                 accessRecordRetentionDays,
                 portalUrl,
                 secondFactor,
+                false,
                 false,
                 false,
                 false,
@@ -112,7 +115,8 @@ public record SecuritySettings(
                 verifyAgentlessHosts,
                 groupsFollowDomains,
                 restrictAuditors,
-                preventLockouts);
+                preventLockouts,
+                closeTunnels);
     }
 
     /** The same settings with another policy for second factors. */
@@ -128,6 +132,7 @@ public record SecuritySettings(
                 verifyAgentlessHosts,
                 groupsFollowDomains,
                 restrictAuditors,
-                preventLockouts);
+                preventLockouts,
+                closeTunnels);
     }
 }

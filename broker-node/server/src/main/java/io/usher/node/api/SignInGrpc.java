@@ -181,11 +181,14 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                                     .contains(METHODS.toProto(signIn.claims().method()));
                     return new SignInUse(calls)
                             .record(signIn, !request.getBackground(), canCheck)
-                            .thenApply(credential -> GetSignInResponse.newBuilder()
-                                    .setHeader(call.header(found))
-                                    .setSignIn(toProto(signIn, isPortal))
-                                    .setCredential(credential)
-                                    .build());
+                            .thenCombine(
+                                    call.read(Freshness.STALE, BrokerView::securitySettings),
+                                    (credential, settings) -> GetSignInResponse.newBuilder()
+                                            .setCloseTunnels(settings.value().closeTunnels())
+                                            .setHeader(call.header(found))
+                                            .setSignIn(toProto(signIn, isPortal))
+                                            .setCredential(credential)
+                                            .build());
                 }));
     }
 

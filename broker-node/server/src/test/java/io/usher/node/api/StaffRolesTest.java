@@ -77,15 +77,16 @@ class StaffRolesTest {
     @Test
     void anUpgradedSiteGrantsNoNewRolesAndIsToldWhatToSwitchOn() {
         useRulesOfNewSites(false);
+        api.broker.apply(new GrantRole(new IdentityPattern("ou:portals"), Role.PORTAL));
         api.broker.apply(new GrantRole(new IdentityPattern("group:it"), Role.AUDITOR));
         signIn();
         actAs(Role.OPERATOR);
 
-        assertThat(warnings()).contains("--groups-follow-domains", "--restrict-auditors");
+        assertThat(warnings()).contains("--groups-follow-domains", "--restrict-auditors", "--close-tunnels");
         actionsOn("vera").get(0).run();
 
         useRulesOfNewSites(true);
-        assertThat(warnings()).doesNotContain("--groups-follow-domains", "--restrict-auditors");
+        assertThat(warnings()).doesNotContain("--groups-follow-domains", "--restrict-auditors", "--close-tunnels");
     }
 
     @Test
@@ -158,6 +159,7 @@ class StaffRolesTest {
                         .setSecuritySettings(SecuritySettings.newBuilder()
                                 .setStrict(true)
                                 .setGroupsFollowDomains(isOn)
+                                .setCloseTunnels(isOn)
                                 .setRestrictAuditors(isOn))
                         .build());
     }

@@ -40,7 +40,7 @@ record StrictSecurity(LocalBroker site) implements SetupStep {
                     UpdateSecuritySettingsRequest.newBuilder()
                             .setSecuritySettings(SecuritySettings.newBuilder()
                                     .setStrict(true)
-                                    .setPreventLockouts(true)
+                                    .setCloseTunnels(true).setPreventLockouts(true)
                                     .setVerifyAgentlessHosts(true)
                                     .setGroupsFollowDomains(true)
                                     .setRestrictAuditors(true))

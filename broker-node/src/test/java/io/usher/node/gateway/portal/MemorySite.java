@@ -40,7 +40,7 @@ final class MemorySite implements AutoCloseable {
         tls = new LoopbackTls(folder);
         directory = MemoryDirectory.start(tls.context);
         broker = new MemoryBroker(folder);
-        broker.usher("security update --strict");
+        broker.usher("security update --strict --close-tunnels");
         broker.usher("pool create office");
         broker.usher("resource create desk --pool=office");
         host = new ScriptedHost(folder, tls, broker.address());

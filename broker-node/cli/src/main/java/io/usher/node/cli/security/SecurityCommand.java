@@ -39,8 +39,9 @@ public final class SecurityCommand extends CommandGroup {
             List.of(
                     Column.of("STRICT", settings -> yesOrNo(settings.getStrict())),
                     Column.of("HOST-ACCOUNT-ROLES", settings -> yesOrNo(settings.getHostAccountRoles())),
-                    Column.of("VERIFY-AGENTLESS", settings -> yesOrNo(settings.getVerifyAgentlessHosts())),
-                    Column.of("PREVENT-LOCKOUTS", settings -> yesOrNo(settings.getPreventLockouts())),
+                    Column.wide("VERIFY-AGENTLESS", settings -> yesOrNo(settings.getVerifyAgentlessHosts())),
+                    Column.wide("CLOSE-TUNNELS", settings -> yesOrNo(settings.getCloseTunnels())),
+                    Column.wide("PREVENT-LOCKOUTS", settings -> yesOrNo(settings.getPreventLockouts())),
                     Column.of("SIGN-IN-LIFETIME", settings -> Wording.span(settings.getSignInLifetime())),
                     Column.of("IDLE-TIMEOUT", settings -> Wording.timeout(true, settings.getSignInIdleTimeout())),
                     Column.of("RECORD-DAYS", settings -> Integer.toString(settings.getAccessRecordRetentionDays())),
@@ -108,6 +109,12 @@ public final class SecurityCommand extends CommandGroup {
         private Optional<Boolean> preventLockouts = Optional.empty();
 
         @Option(
+                names = "--close-tunnels",
+                negatable = true,
+                description = "Close an RDP client's tunnel when its sign-in ends or its account is disabled.")
+        private Optional<Boolean> closeTunnels = Optional.empty();
+
+        @Option(
                 names = "--sign-in-lifetime",
                 paramLabel = "DURATION",
                 converter = ConnectionOptions.DurationConverter.class,
@@ -159,6 +166,7 @@ public final class SecurityCommand extends CommandGroup {
                     .set("strict", strict, settings::setStrict)
                     .set("host_account_roles", hostAccountRoles, settings::setHostAccountRoles)
                     .set("verify_agentless_hosts", verifyAgentlessHosts, settings::setVerifyAgentlessHosts)
+                    .set("close_tunnels", closeTunnels, settings::setCloseTunnels)
                     .set("prevent_lockouts", preventLockouts, settings::setPreventLockouts)
                     .set("sign_in_lifetime", lifetime.map(Update::proto), settings::setSignInLifetime)
                     .set("sign_in_idle_timeout", idleTimeout.map(Update::proto), settings::setSignInIdleTimeout)

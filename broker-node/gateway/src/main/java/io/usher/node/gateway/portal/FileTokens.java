@@ -99,18 +99,23 @@ final class FileTokens implements TunnelAdmission {
             return Future.failedFuture(badToken());
         }
         return Future.fromCompletionStage(signIn(parts.group(1))
-                        .thenApply(signIn -> open(parts.group(1), signIn, parts.group(2)))
-                        .thenCompose(file -> withAccountCheck(file)
-                                .thenCompose(signIn ->
-                                        assign(signIn, file, client, HostFailover.first(assigner.reports())))))
+                        .thenCompose(found -> admit(
+                                open(parts.group(1), found.getSignIn(), parts.group(2)),
+                                client,
+                                found.getCloseTunnels())))
                 .recover(cause -> Future.failedFuture(refusal(cause)));
     }
 
-    private CompletionStage<SignIn> withAccountCheck(FileToken token) {
+    private CompletionStage<TunnelTarget> admit(FileToken token, InetAddress client, boolean endsWithSignIn) {
+        // Such a tunnel counts as use of the sign-in, as an open tab does.
+        Supplier<Future<Boolean>> mayStay = () -> endsWithSignIn
+                ? accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent)
+                : Future.succeededFuture(true);
         return accounts.findForTunnel(token.signInToken(), true)
                 .map(found -> found.orElseThrow(() -> new RelayException("unauthenticated", "the sign-in has ended"))
                         .signIn())
-                .toCompletionStage();
+                .toCompletionStage()
+                .thenCompose(signIn -> assign(signIn, token, client, HostFailover.first(assigner.reports()), mayStay));
     }
 
     private FileToken open(String hash, SignIn signIn, String sealed) {
@@ -122,7 +127,11 @@ final class FileTokens implements TunnelAdmission {
     }
 
     private CompletionStage<TunnelTarget> assign(
-            SignIn signIn, FileToken token, InetAddress client, HostFailover failover) {
+            SignIn signIn,
+            FileToken token,
+            InetAddress client,
+            HostFailover failover,
+            Supplier<Future<Boolean>> mayStay) {
         String user = signIn.getUser();
         if (!token.isFor(client)) {
             throw new RelayException(
@@ -142,10 +151,10 @@ final class FileTokens implements TunnelAdmission {
                 .thenApply(answer -> {
                     usage.session().set(answer.getAssignment().getSession());
                     return target(
-                            token,
                             answer.getAssignment(),
                             failover,
-                            () -> assign(signIn, token, client, failover.next()));
+                            () -> assign(signIn, token, client, failover.next(), mayStay),
+                            mayStay);
                 });
     }
 
@@ -202,11 +211,11 @@ final class FileTokens implements TunnelAdmission {
         return "the .rdp file of user='" + user + "' " + problem;
     }
 
-    private TunnelTarget target(
-            FileToken token,
+    private static TunnelTarget target(
             Assignment assignment,
             HostFailover failover,
-            Supplier<CompletionStage<TunnelTarget>> again) {
+            Supplier<CompletionStage<TunnelTarget>> again,
+            Supplier<Future<Boolean>> mayStay) {
         return new TunnelTarget(
                 assignment.getSession(),
                 AssigningRouter.endpoints(assignment).stream()
@@ -217,18 +226,15 @@ final class FileTokens implements TunnelAdmission {
                         .thenCompose(mayRetry -> mayRetry
                                 ? again.get().thenApply(Optional::of)
                                 : CompletableFuture.completedFuture(Optional.empty())),
-                // An open tunnel counts as use of the sign-in, as an open tab does.
-                () -> accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent));
+                mayStay);
     }
 
-    private CompletionStage<SignIn> signIn(String hash) {
+    private CompletionStage<GetSignInResponse> signIn(String hash) {
         GetSignInRequest request = GetSignInRequest.newBuilder()
                 .setTokenSha256(hash)
                 .setBackground(true)
                 .build();
-        return assigner.brokers()
-                .callAsync(SignInServiceGrpc.getGetSignInMethod(), request)
-                .thenApply(GetSignInResponse::getSignIn);
+        return assigner.brokers().callAsync(SignInServiceGrpc.getGetSignInMethod(), request);
     }
 
     private static Seal seal(String hash, SignIn signIn) {

@@ -215,6 +215,15 @@ class FileTokensTest {
     }
 
     @Test
+    void anOpenTunnelOutlastsItsSignInUnlessTheSiteClosesTunnels() throws Exception {
+        TunnelTarget open = admit(token(), HERE);
+
+        portal.send(portal.post("/api/sign-out", cookie, JsonObject.of()));
+
+        assertThat(open.mayStay().get().await()).isTrue();
+    }
+
+    @Test
     void signingOutVoidsAToken() throws Exception {
         String token = token();
 

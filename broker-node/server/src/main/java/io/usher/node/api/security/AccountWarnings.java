@@ -30,6 +30,10 @@ record AccountWarnings(BrokerView view) {
             warnings.add("auditors can read sign-ins and decisions, which show who worked when; grant the role"
                     + " reporter to those who need them, then " + run + "'usher security update --restrict-auditors'");
         }
+        if (settings.strict() && !settings.closeTunnels() && view.roles().count(Role.PORTAL) > 0) {
+            warnings.add("a user who is disabled or signed out keeps an open RDP client; check that sign-ins last a"
+                    + " working day, then " + run + "'usher security update --close-tunnels'");
+        }
         return warnings;
     }
 

@@ -44,7 +44,8 @@ final class SecuritySettingsMapping {
                 given.getVerifyAgentlessHosts(),
                 given.getGroupsFollowDomains(),
                 given.getRestrictAuditors(),
-                given.getPreventLockouts());
+                given.getPreventLockouts(),
+                given.getCloseTunnels());
     }
 
     static io.usher.proto.v1.SecuritySettings toProto(Site site) {
@@ -61,6 +62,7 @@ final class SecuritySettingsMapping {
                 .setSignInIdleTimeout(Times.of(settings.signInIdleTimeout()))
                 .setAccessRecordRetentionDays(settings.accessRecordRetentionDays())
                 .setPortalUrl(settings.portalUrl())
+                .setCloseTunnels(settings.closeTunnels())
                 .setPreventLockouts(settings.preventLockouts())
                 .setVerifyAgentlessHosts(settings.verifyAgentlessHosts())
                 .build();

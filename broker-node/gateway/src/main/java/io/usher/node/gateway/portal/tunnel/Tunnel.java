@@ -70,10 +70,10 @@ final class Tunnel {
 
     /** The tunnel stays open while the brokers are unavailable. */
     private void checkSignIn() {
-        target.ifPresent(admitted -> admitted.isSignedIn()
+        target.ifPresent(admitted -> admitted.mayStay()
                 .get()
-                .onSuccess(isSignedIn -> {
-                    if (!isSignedIn) {
+                .onSuccess(mayStay -> {
+                    if (!mayStay) {
                         execute(() -> fail(TunnelFailure.SIGNED_OUT, "the sign-in for " + admitted + " has ended"));
                     }
                 })

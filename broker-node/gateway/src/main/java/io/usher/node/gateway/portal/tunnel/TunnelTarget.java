@@ -15,14 +15,14 @@ import java.util.function.Supplier;
  * @param addresses of the agent's RDP listener, in order of preference; at least one
  * @param ticket replaces the routing token in the client's first RDP packet
  * @param fallback reports that the host has failed before its first response, and returns the next target, if any
- * @param isSignedIn asks whether the sign-in behind the tunnel still lasts
+ * @param mayStay false once the tunnel has to close because its sign-in has ended
  */
 public record TunnelTarget(
         String session,
         List<Address> addresses,
         String ticket,
         Function<Throwable, CompletionStage<Optional<TunnelTarget>>> fallback,
-        Supplier<Future<Boolean>> isSignedIn) {
+        Supplier<Future<Boolean>> mayStay) {
     public TunnelTarget {
         addresses = List.copyOf(addresses);
     }

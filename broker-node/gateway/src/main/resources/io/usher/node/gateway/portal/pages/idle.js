@@ -17,7 +17,7 @@ for (const type of ["keydown", "input", "pointerdown", "pointermove", "wheel"]) 
   addEventListener(type, () => running?.noteInput(), { capture: true, passive: true });
 }
 
-/** Runs across automatic reconnects, and on the wall clock, so that a device that wakes up does not show the desktop. */
+/** Runs across automatic reconnects, and on the wall clock, so that a device wakes up without the desktop. */
 export class IdleTimer {
   #timeout = 0;
   #lastInput = 0;
