@@ -25,6 +25,7 @@ import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
+import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -63,6 +64,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             EnrollmentServiceGrpc.getRevokeJoinTokenMethod(),
                             GatewayServiceGrpc.getListGatewaysMethod(),
                             GatewayServiceGrpc.getRemoveGatewayMethod(),
+                            HostIdentityServiceGrpc.getTrustHostMethod(),
                             SignInAttemptServiceGrpc.getUnlockSignInMethod(),
                             SignInServiceGrpc.getListSignInsMethod(),
                             SignInServiceGrpc.getSignOutUserMethod()),

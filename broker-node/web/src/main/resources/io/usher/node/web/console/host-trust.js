@@ -1,6 +1,5 @@
 // The recorded identity of an agentless host, and the consent to a new one. See dialog.js.
 import { offer } from "./dialog.js";
-import { option } from "./shell.js";
 import { id } from "./words.js";
 
 /** @typedef {{ certificateSha256: string, nla: boolean }} Identity */
@@ -42,7 +41,7 @@ export function trustHost(name, trusted, presented) {
     about: "Compare the fingerprint on the host first: whoever has this certificate will receive users’ passwords.",
     request: () => ({ name, identity: { certificateSha256, nla } }),
     command: () => ["host", "trust", id(name),
-      certificateSha256 ? [option("certificate", certificateSha256), nla ? "--nla" : "--no-nla"] : "--yes"],
+      certificateSha256 ? ["--certificate", certificateSha256, nla ? "--nla" : "--no-nla"] : "--yes"],
     verdict: () => [`Trusted so far: ${describe(trusted)}.`, `Presented: ${describe(presented)}.`],
     warnings: () => trusted.nla && !nla ? ["The host no longer uses NLA. A renewal does not cause that."] : []
   };
