@@ -17,7 +17,7 @@ interface CertificateIssuer {
      */
     record RenewalWindow(Instant start, Instant end, Optional<Instant> askAgain) {}
 
-    /** @param replaced the certificate that the new one renews */
+    /** Orders a certificate, as the renewal of another one if that is given. */
     ServerCertificate order(Optional<ServerCertificate> replaced)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException;
 
