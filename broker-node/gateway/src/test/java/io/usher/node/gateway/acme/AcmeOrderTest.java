@@ -15,6 +15,7 @@ import io.usher.node.tls.ServerCertificate;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class AcmeOrderTest {
                         Instant.now(),
                         Duration.ofDays(1));
         ServerCertificate current = ServerCertificate.of(List.of(issued.certificate()), issued.key());
-        HttpServer ca = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer ca = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String address = "127.0.0.1:" + ca.getAddress().getPort();
         serve(ca, "http://" + address, hasAri);
         AcmeSettings settings = new AcmeSettings(
