@@ -56,11 +56,11 @@ class HostFailoverStories {
         Assignment direct = assignTo(broken, CAROL);
 
         broken.killXrdp();
+        awaitWarning("host crashed is unhealthy: the RDP server is not running");
 
         aUserAtThePortOfXrdpReceivesNothing(broken, direct);
         connectThroughTheGateway();
         awaitDesktop(CAROL, connect(CAROL, reportAndAssignAgain(CAROL, direct)), h1);
-        awaitWarning("host crashed is unhealthy: the RDP server is not running");
     }
 
     private void aUserAtThePortOfXrdpReceivesNothing(DesktopHost host, Assignment ofCarol) {
