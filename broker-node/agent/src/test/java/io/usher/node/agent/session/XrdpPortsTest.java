@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Files;
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class XrdpPortsTest extends SampleProc {
     private static final String XRDP = "0100007F:0D3E";
-    private static final List<SocketAddress> SESMAN = List.of(new InetSocketAddress("127.0.0.1", 3350));
+    private static final List<SocketAddress> SESMAN =
+            List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 3350));
 
     @ParameterizedTest
     @ValueSource(longs = {0, 108, 1005})
