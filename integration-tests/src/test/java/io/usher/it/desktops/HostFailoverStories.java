@@ -64,7 +64,7 @@ class HostFailoverStories {
     }
 
     private void aUserAtThePortOfXrdpReceivesNothing(DesktopHost host, Assignment ofCarol) {
-        // Bob agrees to TLS, and keeps what follows. The first packet has no secret, and the agent's probe sends it too.
+        // Bob agrees to TLS, and keeps what follows. The first packet is the same as the agent's probe.
         String listen = """
                 cd /tmp && echo $$ >impostor && : >stolen
                 echo 030000130ED000000000000200080001000000 | basenc --base16 --decode >confirm

@@ -339,7 +339,7 @@ final class Presence {
             // A user who returns to an existing session no longer counts as disconnected.
             boolean isArriving =
                     id.filter(known -> unseen.remove(known) != null).isPresent();
-            entries.add(entry(session, id, isArriving));
+            entries.add(InventoryEntries.of(session, id, isArriving));
         }
         unseen.forEach((id, arrival) -> entries.add(ConnectRequest.InventoryEntry.newBuilder()
                 .setKey(ARRIVING_KEY + id)
@@ -348,22 +348,6 @@ final class Presence {
                 .setState(ConnectRequest.InventoryEntry.State.STATE_ARRIVING)
                 .build()));
         return entries;
-    }
-
-    private static ConnectRequest.InventoryEntry entry(
-            ObservedSession session, Optional<SessionId> id, boolean isArriving) {
-        ConnectRequest.InventoryEntry.State state = switch (session.state()) {
-            case ARRIVING, ACTIVE -> ConnectRequest.InventoryEntry.State.STATE_ACTIVE;
-            case IDLE -> ConnectRequest.InventoryEntry.State.STATE_IDLE;
-            case DISCONNECTED -> ConnectRequest.InventoryEntry.State.STATE_DISCONNECTED;
-        };
-        return ConnectRequest.InventoryEntry.newBuilder()
-                .setKey(session.key())
-                .setSession(id.map(AgentResourceNames::session).orElse(""))
-                .setUser(session.user().value())
-                .setState(isArriving ? ConnectRequest.InventoryEntry.State.STATE_ARRIVING : state)
-                .setUnused(session.unused() && !isArriving)
-                .build();
     }
 
     private void nameArrivals() {

@@ -321,11 +321,8 @@ class AgentLaunchTest {
 
         admit(101, application("ledger").toBuilder().setCheckOwner(true).build());
         fixture.passTo(Duration.ofSeconds(6));
-        admit(
-                102,
-                launch(Launch.Kind.KIND_RAISE, "ledger").toBuilder()
-                        .setCheckOwner(true)
-                        .build());
+        RedeemResult raise = launch(Launch.Kind.KIND_RAISE, "ledger");
+        admit(102, raise.toBuilder().setCheckOwner(true).build());
         HostConnection connection = new HostConnection(new InetSocketAddress(40_000), new InetSocketAddress(3390));
         fixture.relay(102, connection, () -> {});
         fixture.reachedDesktops.put(connection, Set.copyOf(fixture.displays.keySet()));

@@ -19,7 +19,7 @@ abstract class SampleProc {
             Num       RefCount Protocol Flags    Type St Inode Path
             0000000023d98818: 00000002 00000000 00010000 0001 01 10037 /run/xrdp/sockdir/xrdp_display_10
             00000000db0bedcb: 00000002 00000000 00000000 0002 01 10038 /run/xrdp/sockdir/xrdp_disconnect_display_10
-            00000000fc555957: 00000002 00000000 00010000 0001 01  9015 /run/xrdp/sockdir/xrdp_chansrv_audio_out_socket_10
+            00000000fc555957: 00000002 00000000 00010000 0001 01  9015 /run/xrdp/sockdir/xrdp_chansrv_audio_in_socket_10
             00000000c42fad15: 00000003 00000000 00000000 0001 03  8995 /run/xrdp/sockdir/xrdp_chansrv_socket_11
             00000000770291ca: 00000003 00000000 00000000 0001 03 10046 /run/xrdp/sockdir/xrdp_display_10
             0000000023d98819: 00000002 00000000 00010000 0001 01 10137 /run/xrdp/sockdir/xrdp_display_11
@@ -74,7 +74,7 @@ abstract class SampleProc {
         Files.writeString(
                 proc.resolve(pid + "/status"), "Name:\tx\nState:\tS (sleeping)\nUid:\t" + uid + "\t0\t0\t0\n");
         Files.deleteIfExists(proc.resolve(pid + "/exe"));
-        Files.createSymbolicLink(proc.resolve(pid + "/exe"), Path.of(executable));
+        Files.createSymbolicLink(proc.resolve(pid + "/exe"), Path.of("." + executable));
     }
 
     void remove(long pid) throws IOException {
