@@ -1,12 +1,12 @@
 package io.usher.it.desktops;
 
-import java.util.List;
 import static io.usher.it.desktops.InstalledSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,18 +49,29 @@ class SiteSecurityStories {
         site.afterStory(() -> site.usher("pool update office --idle-timeout never"));
         LabUser user = site.newUser();
         String file = site.host().file("/root/idle.rdp").toString();
-        new TrustingBrowser(site, InstalledSite.VIRTUAL_IP).run("downloadFile", InstalledSite.SHARED_PORTAL, user.name(), user.password(), file);
-        DesktopClient client = site.lab().openWithClientOf(site.host(), user, List.of("/root/idle.rdp", "+auto-reconnect"));
+        new TrustingBrowser(site, InstalledSite.VIRTUAL_IP)
+                .run("downloadFile", InstalledSite.SHARED_PORTAL, user.name(), user.password(), file);
+        DesktopClient client =
+                site.lab().openWithClientOf(site.host(), user, List.of("/root/idle.rdp", "+auto-reconnect"));
         site.afterStory(client);
 
-        List<String> warning = await().atMost(LIMIT).until(() -> site.processes(user, "gxmessage"), found -> !found.isEmpty());
+        List<String> warning =
+                await().atMost(LIMIT).until(() -> site.processes(user, "gxmessage"), found -> !found.isEmpty());
         site.lab().typeIntoWindow("here");
-        await("the input has started the time again, so another warning follows").atMost(LIMIT)
+        await("the input has started the time again, so another warning follows")
+                .atMost(LIMIT)
                 .until(() -> !warning.containsAll(site.processes(user, "gxmessage")));
 
         client.awaitEnd(LIMIT);
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(site.usher("session list --user " + user.name())).contains("DISCONNECTED"));
-        assertThat(site.host().type("journalctl --unit usher-agent").lines().filter(line -> line.contains("disconnected the idle") && line.contains("'" + user.name() + "'"))).hasSize(1);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(site.usher("session list --user " + user.name()))
+                        .contains("DISCONNECTED"));
+        assertThat(site.host()
+                        .type("journalctl --unit usher-agent")
+                        .lines()
+                        .filter(line ->
+                                line.contains("disconnected the idle") && line.contains("'" + user.name() + "'")))
+                .hasSize(1);
     }
 
     @Test

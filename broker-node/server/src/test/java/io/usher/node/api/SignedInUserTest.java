@@ -149,7 +149,8 @@ class SignedInUserTest extends SignedInSite {
                         /* verifyAgentlessHosts= */ true,
                         false,
                         false,
-                        false, false)));
+                        false,
+                        false)));
         broker.apply(new UpdateHost(
                 host,
                 Optional.empty(),
