@@ -4,6 +4,8 @@ import static io.usher.node.command.CommandsWithoutVerb.REGISTERED;
 import static io.usher.node.command.CommandsWithoutVerb.WITHOUT_VERB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Durations;
+import io.usher.client.SiteClient;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.ChangeSettings;
@@ -61,6 +63,8 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.session.SessionId;
@@ -112,6 +116,8 @@ import io.usher.node.replication.Submission;
 import io.usher.node.replication.codec.CommandCodec;
 import io.usher.node.replication.codec.Proposal;
 import io.usher.node.ticket.BrokerKey;
+import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.SessionServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -219,7 +225,7 @@ class CommandCompletenessTest {
         send("session disconnect " + onlySession(), DisconnectSession.class);
         send("session message --pool office --text hello", RequestActions.class);
         send("session end " + onlySession() + " --yes", EndSession.class);
-        send("queue cancel q-1-0 --yes", LeaveQueue.class);
+        send("queue cancel " + newQueueEntry() + " --yes", LeaveQueue.class);
         send("schedule create night --pool office --at 2100-01-01T00:00:00Z --step 0s=drain", CreateSchedule.class);
         send("schedule update night --step -5m=message:closing --step 0s=drain", UpdateSchedule.class);
         send("schedule delete night --yes", DeleteSchedule.class);
@@ -268,6 +274,22 @@ class CommandCompletenessTest {
                 .singleElement()
                 .isInstanceOf(expected)
                 .satisfies(command -> assertThat(throughTheLog(command)).isEqualTo(command));
+    }
+
+    private String newQueueEntry() {
+        broker.apply(new CreatePool(new PoolId("empty"), "", PoolSettings.DEFAULTS));
+        send("resource create full --pool empty", CreateResource.class);
+        var request = AssignSessionRequest.newBuilder()
+                .setUser("bert")
+                .setResource("resources/full")
+                .setMaxWait(Durations.fromMinutes(1))
+                .build();
+        try (SiteClient client =
+                SiteClient.to("localhost:" + server.orElseThrow().port()).build()) {
+            return client.call(SessionServiceGrpc.getAssignSessionMethod(), request)
+                    .getQueueEntry()
+                    .getName();
+        }
     }
 
     private SessionId onlySession() {

@@ -75,9 +75,7 @@ public final class AssignmentDecider {
                 FilterFacts.of(
                         view.names(),
                         view.groupMatch(),
-                        command.user(),
-                        command.groups(),
-                        command.client(),
+                        new FilterFacts.Requester(command.user(), command.groups(), command.client()),
                         context.now()));
     }
 

@@ -30,14 +30,20 @@ public record FilterFacts(
         restrictingGroups = List.copyOf(restrictingGroups);
     }
 
+    /** Who asks, and from where. */
+    public record Requester(UserName user, List<GroupName> groups, ClientInfo client) {
+        public Requester {
+            groups = List.copyOf(groups);
+        }
+    }
+
     /** The data of a request. */
-    public static FilterFacts of(
-            NameForm names, GroupMatch match, UserName user, List<GroupName> groups, ClientInfo client, LogTime now) {
+    public static FilterFacts of(NameForm names, GroupMatch match, Requester requester, LogTime now) {
         return new FilterFacts(
-                names.user(user),
-                forms(groups, names, match, false),
-                forms(groups, names, match, true),
-                client,
+                names.user(requester.user()),
+                forms(requester.groups(), names, match, false),
+                forms(requester.groups(), names, match, true),
+                requester.client(),
                 now,
                 names,
                 match);

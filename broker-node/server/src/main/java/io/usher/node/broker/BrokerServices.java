@@ -81,6 +81,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,7 +155,9 @@ final class BrokerServices {
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(cluster, brokers, new LocalAgents(calls, notices), rotation);
         Authorization door = door(calls, rotation);
-        List<BindableService> own = List.of(
+        List<BindableService> own = new ArrayList<>(hostServices(calls, notices, door));
+        Collections.addAll(
+                own,
                 brokers.forClients(),
                 brokers.siteForClients(),
                 brokers.attemptsForClients(),
@@ -169,11 +173,6 @@ final class BrokerServices {
                 sharedAddress(calls),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
-                logons(calls, notices, door),
-                new HostIdentityGrpc(calls),
-                new HostHealthGrpc(calls, allAgents(calls, notices)),
-                new ShadowGrpc(calls, allAgents(calls, notices)),
-                new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
         SiteServices services =
                 new SiteServices(site(), new Health(), door, Optional.of(gate), AllServices.of(calls, watches, own));
@@ -182,6 +181,15 @@ final class BrokerServices {
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);
         tick(watches, waiting, gate, services.health());
         monitor(services, server, calls.clocks());
+    }
+
+    private List<BindableService> hostServices(Calls calls, AgentNotices notices, Authorization door) {
+        return List.of(
+                logons(calls, notices, door),
+                new HostIdentityGrpc(calls),
+                new HostHealthGrpc(calls, allAgents(calls, notices)),
+                new ShadowGrpc(calls, allAgents(calls, notices)),
+                new ApplicationGrpc(calls, allAgents(calls, notices)));
     }
 
     private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {

@@ -73,8 +73,8 @@ final class ScriptedHost implements AutoCloseable {
         shadows = new Shadows(desktop -> List.of("sh", "-c", script, "sh"), clock);
         listener = RdpListener.open(
                 new ListenerSettings(
-                        new InetSocketAddress("127.0.0.1", 0),
-                        new InetSocketAddress("127.0.0.1", port),
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                         new AcceptedClients(false, List.of()),
                         ListenerSettings.Limits.DEFAULT),
                 (token, client) -> admit(token, client.getAddress()));

@@ -320,36 +320,22 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         AgentMapping.requestId(redeem))
                 .thenCompose(committed -> answer(call, redeem.getEpoch(), committed.reply(), speaker.host()))
                 .exceptionally(failure -> {
-                    send(refusal(failure, redeem.getEpoch()));
+                    send(RedeemResults.refusal(failure, redeem.getEpoch()));
                     return null;
                 });
     }
 
     private CompletionStage<Void> answer(Call call, long epoch, Reply reply, HostId speaker) {
         if (reply instanceof Redeemed redeemed) {
-            return admitted(call, epoch, redeemed, speaker)
+            return RedeemResults.admitted(call, epoch, redeemed, speaker)
                     .thenAccept(result -> send(
                             ConnectResponse.newBuilder().setRedeemResult(result).build()));
         }
         if (reply instanceof Refusal refusal) {
-            send(refusal(ApiException.of(refusal), epoch));
+            send(RedeemResults.refusal(ApiException.of(refusal), epoch));
             haveRegisterIfDue(refusal);
         }
         return CompletableFuture.completedFuture(null);
-    }
-
-    private static CompletionStage<ConnectResponse.RedeemResult> admitted(
-            Call call, long epoch, Redeemed redeemed, HostId speaker) {
-        ConnectResponse.RedeemResult result = AgentMapping.admitted(redeemed.user(), epoch);
-        return call.read(Freshness.STALE, view -> {
-                    ConnectResponse.RedeemResult checked =
-                            TicketOwners.withCheck(result, redeemed.session(), view, speaker);
-                    return redeemed.launch()
-                            .map(order -> HelperMessages.withLaunch(
-                                    checked, order, HelperMessages.isApplicationsOnly(view, speaker)))
-                            .orElse(checked);
-                })
-                .thenApply(found -> found.value());
     }
 
     private CompletionStage<Void> inventory(ConnectRequest.Inventory inventory, Life speaker) {
@@ -390,16 +376,6 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         .setReason(explained.reason())
                         .setMessage(explained.message()))
                 .build());
-    }
-
-    private static ConnectResponse refusal(Throwable failure, long epoch) {
-        StatusMapping.Explained explained = StatusMapping.explain(failure);
-        return ConnectResponse.newBuilder()
-                .setRedeemResult(ConnectResponse.RedeemResult.newBuilder()
-                        .setEpoch(epoch)
-                        .setRefusalReason(explained.reason())
-                        .setRefusalMessage(explained.message()))
-                .build();
     }
 
     private synchronized void send(ConnectResponse message) {
