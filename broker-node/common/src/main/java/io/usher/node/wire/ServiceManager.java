@@ -33,7 +33,23 @@ public final class ServiceManager {
      * @param status what this process does, for {@code systemctl status}
      */
     public static void ready(String status) {
-        tell(Optional.ofNullable(System.getenv("NOTIFY_SOCKET")), "READY=1\nSTATUS=" + status.replace('\n', ' '));
+        tell(socket(), readyMessage(status));
+    }
+
+    /**
+     * The same for a service that runs programs of users, which could otherwise have systemd stop it. systemd before
+     * version 254 ignores the restriction.
+     */
+    public static void readyAndDistrustChildren(String status) {
+        tell(socket(), readyMessage(status) + "\nNOTIFYACCESS=main");
+    }
+
+    private static Optional<String> socket() {
+        return Optional.ofNullable(System.getenv("NOTIFY_SOCKET"));
+    }
+
+    private static String readyMessage(String status) {
+        return "READY=1\nSTATUS=" + status.replace('\n', ' ');
     }
 
     static void tell(Optional<String> socket, String message) {

@@ -81,8 +81,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,9 +153,7 @@ final class BrokerServices {
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(cluster, brokers, new LocalAgents(calls, notices), rotation);
         Authorization door = door(calls, rotation);
-        List<BindableService> own = new ArrayList<>(hostServices(calls, notices, door));
-        Collections.addAll(
-                own,
+        List<BindableService> own = List.of(
                 brokers.forClients(),
                 brokers.siteForClients(),
                 brokers.attemptsForClients(),
@@ -173,6 +169,11 @@ final class BrokerServices {
                 sharedAddress(calls),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
+                logons(calls, notices, door),
+                new HostIdentityGrpc(calls),
+                new HostHealthGrpc(calls, allAgents(calls, notices)),
+                new ShadowGrpc(calls, allAgents(calls, notices)),
+                new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
         SiteServices services =
                 new SiteServices(site(), new Health(), door, Optional.of(gate), AllServices.of(calls, watches, own));
@@ -181,15 +182,6 @@ final class BrokerServices {
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);
         tick(watches, waiting, gate, services.health());
         monitor(services, server, calls.clocks());
-    }
-
-    private List<BindableService> hostServices(Calls calls, AgentNotices notices, Authorization door) {
-        return List.of(
-                logons(calls, notices, door),
-                new HostIdentityGrpc(calls),
-                new HostHealthGrpc(calls, allAgents(calls, notices)),
-                new ShadowGrpc(calls, allAgents(calls, notices)),
-                new ApplicationGrpc(calls, allAgents(calls, notices)));
     }
 
     private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {

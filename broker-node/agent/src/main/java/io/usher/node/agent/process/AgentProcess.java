@@ -98,7 +98,7 @@ public final class AgentProcess implements AutoCloseable {
             throws InterruptedException {
         CertificateRenewal.of(config.tls(), config.brokers(), config.site())
                 .ifPresent(renewal -> renewal.repeat(RotationFollower.over(connections)));
-        ServiceManager.ready("agent of host " + config.host().id());
+        ServiceManager.readyAndDistrustChildren("agent of host " + config.host().id());
         ShutdownSignal.await(node, "agent");
     }
 
