@@ -1,6 +1,7 @@
 // The console of a new site with TLS, for people with different roles. Prints the command with which a host joins.
 // Arguments: the console's address, and pairs of certificate and key for alice, an administrator, and for olga.
 import assert from "node:assert/strict";
+import { lookUpAUser } from "./auditor-steps.mjs";
 import { newPage, withBrowser } from "./browser.mjs";
 
 const [address, ...files] = process.argv.slice(2);
@@ -40,6 +41,9 @@ await withBrowser(async (browser) => {
   await olga.getByRole("heading", { name: "Sign in" }).waitFor();
   await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
   assert.deepEqual(await offered(olga, "auditor"), ["Audit log"]);
+  await call(alice, "SiteService/UpdateSecuritySettings",
+    { securitySettings: { restrictAuditors: true }, updateMask: "restrictAuditors" });
+  await lookUpAUser(olga);
   await alice.goto(`${address}#view=roles`);
   await alice.reload();
   await alice.getByRole("button", { name: "Grant a role" }).click();

@@ -24,7 +24,7 @@ final class ConsoleContract {
     static final String FILE = "contract.js";
 
     private static final Pattern CALL = Pattern.compile("\"(\\w+Service/\\w+)\"");
-    private static final Pattern READ = Pattern.compile("\\b(?:ask|stream)\\(\\s*" + CALL.pattern());
+    private static final Pattern READ = Pattern.compile("\\b(?:ask|askActivity|stream)\\(\\s*" + CALL.pattern());
     private static final List<String> READERS = List.of("admin", "operator", "auditor");
     private static final int MAX_LINE = 120;
 

@@ -14,6 +14,8 @@ export const CALLS = {
   "BackupService/SaveBackup": ["consistency"],
   "BindingService/ListBindings": ["pageSize", "pageToken", "consistency", "pool", "user", "device"],
   "ClusterService/GetClusterStatus": [],
+  "DecisionService/ExplainDecision": ["name", "consistency"],
+  "DecisionService/ListDecisions": ["pageSize", "pageToken", "consistency", "onlyNotices", "user", "resource"],
   "EnrollmentService/ListJoinTokens": ["pageSize", "pageToken", "consistency"],
   "FolderService/ListFolders": ["pageSize", "pageToken", "consistency"],
   "GatewayService/ListGateways": ["consistency"],
@@ -45,6 +47,7 @@ export const CALLS = {
   "SessionService/ListSessions": [
     "pageSize", "pageToken", "consistency", "user", "host", "pool", "resource", "state", "client", "userContains",
   ],
+  "SignInService/ListSignIns": ["pageSize", "pageToken", "consistency", "user", "userContains"],
   "SiteService/GetBranding": ["consistency"],
   "SiteService/GetSite": ["consistency"],
   "WhatIfService/Forecast": ["suppositions", "usersReturn", "logon", "logonCount", "consistency"],

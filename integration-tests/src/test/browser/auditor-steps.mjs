@@ -1,0 +1,9 @@
+// The console of an auditor who may not see who worked when: part of roles.mjs.
+
+export async function lookUpAUser(page) {
+  const overview = page.url();
+  await page.getByRole("searchbox", { name: "User, host" }).fill("zoe");
+  await page.keyboard.press("Enter");
+  await page.getByText("To see sign-ins and decisions you need the role reporter.").waitFor();
+  await page.goto(overview);
+}
