@@ -164,8 +164,10 @@ class AgentOrdersTest {
         fixture.endsFail.set(true);
         fixture.endsHang = new CountDownLatch(1);
         fixture.bothBrokers(each -> each.answersInventories = false);
-        fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, fixture.sessions.arrive(new UserName("alice")));
+        String key = fixture.sessions.arrive(new UserName("alice"));
+        // An earlier order could cause an inventory without the session, which would stay unanswered.
         await().until(() -> fixture.current().lastInventory().getEntriesCount() == 1);
+        fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, key);
         ConnectRequest.Inventory first = fixture.current().lastInventory();
         fixture.current().answer(first);
         fixture.askForInventory();
