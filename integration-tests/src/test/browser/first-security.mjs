@@ -1,6 +1,7 @@
 // The defenses of a new site, with real PAM and a real desktop: SiteSecurityStories.
 import assert from "node:assert/strict";
 import { awaitScreen, awaitTerminal, open, run, signIn, usher, withPage } from "./installed-site.mjs";
+import { changePassword } from "./new-password-steps.mjs";
 
 const [story, portal, otherPortal, user, password] = process.argv.slice(2);
 
@@ -13,18 +14,26 @@ async function wrongPasswordsCountAcrossPortals(page) {
   await page.getByText("Too many sign-in attempts.").waitFor();
 }
 
+function statusOf(page, route, request) {
+  return page.evaluate(async ([url, body]) =>
+    (await fetch(url, { method: "POST", headers: { "content-type": "application/json" }, body })).status,
+  [`api/${route}`, JSON.stringify(request)]);
+}
+
+// The user's password has expired.
 async function onlyACodeLeadsToTheDesktop(page) {
+  await page.goto(portal);
+  assert.equal(await statusOf(page, "sign-in", { user, password, newPassword: "chosen by a thief" }), 401);
+  await page.context().clearCookies();
   await signIn(page, portal, user, password);
   await page.getByRole("button", { name: "Use an authenticator app" }).click();
   await page.locator("#qr").waitFor();
-  const launch = await page.evaluate(async () => (await fetch("api/launch", {
-    method: "POST", headers: { "content-type": "application/json" }, body: '{"resource":"terminal"}'
-  })).status);
-  assert.equal(launch, 401);
+  assert.equal(await statusOf(page, "launch", { resource: "terminal" }), 401);
   const secret = (await page.locator("#secret").innerText()).replaceAll(" ", "");
   const { stdout: code } = await run("oathtool", ["--totp", "--base32", secret]);
   await page.getByLabel("Six-digit code").fill(code.trim());
   await page.keyboard.press("Enter");
+  await changePassword(page, "chosen after the code", "You must choose a longer password");
   await open(page, "terminal");
   await awaitTerminal(page);
 }

@@ -23,7 +23,8 @@ class SiteSecurityStories {
 
     @Test
     void wrongPasswordsCountAcrossPortals() throws IOException {
-        LabUser user = play("wrongPasswordsCountAcrossPortals");
+        LabUser user = site.newUser();
+        play("wrongPasswordsCountAcrossPortals", user);
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(site.usher("report failures"))
@@ -31,16 +32,19 @@ class SiteSecurityStories {
     }
 
     @Test
-    void onlyASecondFactorLeadsToASession() throws IOException {
+    void onlyASecondFactorLeadsToANewPasswordAndASession() throws IOException {
         site.usher("security update --second-factor=required");
         site.afterStory(() -> site.usher("security update --second-factor=off"));
 
-        play("onlyACodeLeadsToTheDesktop");
+        LabUser user = site.newUser();
+        site.host().type("chage --lastday 0 " + user.name());
+
+        play("onlyACodeLeadsToTheDesktop", user);
     }
 
     @Test
     void aTabStaysConnectedWhileTheCaIsRotated() throws IOException {
-        play("theDesktopOutlivesTheCa");
+        play("theDesktopOutlivesTheCa", site.newUser());
     }
 
     @Test
@@ -75,15 +79,23 @@ class SiteSecurityStories {
     }
 
     @Test
+    void programsThatTheAgentRunsForUsersCannotNotifySystemd() {
+        int systemd = Integer.parseInt(site.host()
+                .type("systemctl --version | awk 'NR == 1 { print $2 }'")
+                .strip());
+
+        assertThat(site.host().type("systemctl show --value -p NotifyAccess usher-agent"))
+                .isEqualTo(systemd >= 254 ? "main\n" : "all\n");
+    }
+
+    @Test
     void theGatewayCannotReadTheBrokersFiles() {
         keepsTheGatewayFromTheBroker(site.brokers().get(0));
         keepsTheGatewayFromTheBroker(site.brokers().get(1));
     }
 
-    private LabUser play(String story) throws IOException {
-        LabUser user = site.newUser();
+    private void play(String story, LabUser user) throws IOException {
         site.runInBrowser("first-security.mjs", story, site.portal(0), site.portal(1), user.name(), user.password());
-        return user;
     }
 
     private static void keepsTheGatewayFromTheBroker(LabServer machine) {
