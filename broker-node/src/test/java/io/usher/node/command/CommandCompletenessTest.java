@@ -277,6 +277,7 @@ class CommandCompletenessTest {
     }
 
     private String newQueueEntry() {
+        int before = submitted.size();
         broker.apply(new CreatePool(new PoolId("empty"), "", PoolSettings.DEFAULTS));
         send("resource create full --pool empty", CreateResource.class);
         var request = AssignSessionRequest.newBuilder()
@@ -286,9 +287,11 @@ class CommandCompletenessTest {
                 .build();
         try (SiteClient client =
                 SiteClient.to("localhost:" + server.orElseThrow().port()).build()) {
-            return client.call(SessionServiceGrpc.getAssignSessionMethod(), request)
+            String entry = client.call(SessionServiceGrpc.getAssignSessionMethod(), request)
                     .getQueueEntry()
                     .getName();
+            submitted.subList(before, submitted.size()).clear();
+            return entry;
         }
     }
 

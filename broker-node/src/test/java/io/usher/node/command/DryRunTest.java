@@ -17,6 +17,10 @@ import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.CancelQueueEntryResponse;
 import io.usher.proto.v1.GetAuthorityStatusResponse;
 import io.usher.proto.v1.GetBrokerStatusResponse;
+import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.HostIdentity;
+import io.usher.proto.v1.HostTrust;
 import io.usher.proto.v1.ListFoldersResponse;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +50,10 @@ class DryRunTest {
 
         broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
         broker.answer("GetAuthorityStatus", GetAuthorityStatusResponse.getDefaultInstance());
+        Host.Builder changed = Host.newBuilder()
+                .setAgentlessAddress("h:3389")
+                .setTrust(HostTrust.newBuilder().setPresented(HostIdentity.getDefaultInstance()));
+        broker.answer("GetHost", GetHostResponse.newBuilder().setHost(changed).build());
         Set<String> changes = changes();
         for (String command : CompletenessTest.COMMANDS) {
             if (changes.stream().anyMatch(change -> command.startsWith(change + " "))) {

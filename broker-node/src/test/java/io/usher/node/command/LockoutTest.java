@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Revocations that lock everybody out, by each command that can make one. */
+/** Revocations that lock everyone out, by each command that can make one. */
 class LockoutTest {
     private static final String NO_PORTAL = "with no portal left, nobody can sign in";
 

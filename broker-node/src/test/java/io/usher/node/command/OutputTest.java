@@ -85,7 +85,7 @@ class OutputTest {
                         "NAME    METHOD          HOSTS  SESSIONS  SEATS  COUNTERS  SEAT-COST  ONE-PER-USER  RECONNECT"
                                 + "  USER-LIMIT  SHARING  DEDICATED  PRELAUNCH  UNBOUND-AFTER  MIN-OPEN  HOST-WEIGHT  MAX-PER-HOST"
                                 + "  PENDING-LIMIT  TICKET  AUTOSCALE  AUTO-POWER  POWER-SCHEDULE  START-TIMEOUT"
-                                + "  RESET-AFTER-LOG-OFF  STOP-AGENTLESS  ROUTES  LINGER"
+                                + "  RESET-AFTER-LOG-OFF  STOP-AGENTLESS  ROUTES  IDLE   LINGER"
                                 + "  DISCONNECTED  ETAG  DESCRIPTION");
     }
 

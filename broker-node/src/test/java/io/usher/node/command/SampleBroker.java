@@ -48,7 +48,6 @@ import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.membership.SupportedLevels;
-import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
@@ -161,7 +160,6 @@ final class SampleBroker implements AutoCloseable {
                         SampleSignIns.secondFactors(calls),
                         SampleApplications.service(calls),
                         SampleApplications.checks(calls),
-                        new HostIdentityGrpc(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, waiting),
                         whatIf,

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param verifyAgentlessHosts whether agentless hosts must present their recorded identity
  * @param groupsFollowDomains whether the rule for the domains of users also applies to groups where that grants access
  * @param restrictAuditors whether auditors need the role reporter to read sign-ins and decisions
- * @param preventLockouts whether a revocation that locks everybody out is refused unless it is confirmed
+ * @param preventLockouts whether a revocation that locks everyone out is refused unless it is confirmed
  * @param closeTunnels whether an RD Gateway tunnel closes when its sign-in ends
  */
 public record SecuritySettings(

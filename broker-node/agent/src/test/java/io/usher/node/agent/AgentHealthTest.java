@@ -65,7 +65,7 @@ class AgentHealthTest {
         CompletableFuture<Void> closed = logOnFromPortal();
         fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), Map.of(), ALICE_FROM_NOW_ON, Map.of());
         awaitObservations();
-        assertThat(closed).as("the refusal may be that of somebody else").isNotDone();
+        assertThat(closed).as("the refusal may be that of someone else").isNotDone();
         fixture.passTo(Duration.ofSeconds(3));
 
         await().until(closed::isDone);

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.usher.node.api.acme.AcmeGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.gateway.GatewayGrpc;
+import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.watch.WatchStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class AllServices {
         all.add(new ScheduleGrpc(calls));
         all.add(new NotificationGrpc(calls));
         all.add(new HostGrpc(calls, watches));
+        all.add(new HostIdentityGrpc(calls));
         all.add(new ResourceGrpc(calls));
         all.add(new FolderGrpc(calls));
         all.add(new ActionGrpc(calls));

@@ -40,7 +40,6 @@ import io.usher.node.api.membership.InvitedBrokers;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.membership.SupportedLevels;
-import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
@@ -170,7 +169,6 @@ final class BrokerServices {
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
-                new HostIdentityGrpc(calls),
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),

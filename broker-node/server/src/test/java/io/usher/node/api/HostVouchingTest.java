@@ -86,7 +86,10 @@ class HostVouchingTest extends SignedInSite {
         PrepareLogonRequest.Builder request = logon("vera", "lab").setSignInTokenSha256(signIn("vera", "lab-1"));
         long before = read(view -> view.applied().index());
 
-        logons.prepareLogon(request.build());
+        logons.prepareLogon(request.setFence("7-0").build());
+        assertThat(agents.questions)
+                .map(question -> question.getPrepareLogon().getFence())
+                .containsExactly("7-0");
         agents.answers.put("lab-1", outcome(Outcome.OUTCOME_ACCOUNT_LOCKED));
 
         assertThat(refusalOf(request)).isEqualTo("ACCOUNT_LOCKED");

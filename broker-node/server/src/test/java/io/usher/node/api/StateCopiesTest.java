@@ -11,7 +11,9 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.RoleTable;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.access.Authorization;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
@@ -30,6 +32,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -54,6 +57,7 @@ class StateCopiesTest {
     private final String name = InProcessServerBuilder.generateName();
     private final Server server = InProcessServerBuilder.forName(name)
             .directExecutor()
+            .intercept(new Authorization(() -> RoleTable.EMPTY, List.of()))
             .addService(whatIf)
             .addService(replay)
             .build();

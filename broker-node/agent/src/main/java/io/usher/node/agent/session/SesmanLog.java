@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * user's password and started no desktop. A mistyped password and a closed logon window do not count. Also finds the
  * sessions in which it started a program that the client named.
  *
- * <p>All of this is only a hint. Anybody can fail to log on under a colleague's name, and a line feed in that name adds
+ * <p>All of this is only a hint. Anyone can fail to log on under a colleague's name, and a line feed in that name adds
  * a line of their choice.
  */
 final class SesmanLog {

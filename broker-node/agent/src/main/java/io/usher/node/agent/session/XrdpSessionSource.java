@@ -292,7 +292,7 @@ public final class XrdpSessionSource implements SessionSource {
     }
 
     private ObservedSession observed(Desktop desktop, String user, boolean attached, XrdpProcesses roles) {
-        // Anybody can forge this line of the log for a colleague's display.
+        // Anyone can forge this line of the log for a colleague's display.
         Optional<String> shell =
                 log.alternateShell(desktop.display()).filter(any -> roles.bypassesHelper(desktop.server()));
         XDisplay display = new XDisplay(desktop.display(), desktop.server().started(), shell);

@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
-/** The confirmation of a revocation that locks everybody out. */
+/** The confirmation of a revocation that locks everyone out. */
 public final class LockoutOption {
 
     @Option(

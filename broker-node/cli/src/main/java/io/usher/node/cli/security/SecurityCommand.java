@@ -105,7 +105,7 @@ public final class SecurityCommand extends CommandGroup {
         @Option(
                 names = "--prevent-lockouts",
                 negatable = true,
-                description = "Require --allow-lockout for a revocation that locks everybody out.")
+                description = "Require --allow-lockout for a revocation that locks everyone out.")
         private Optional<Boolean> preventLockouts = Optional.empty();
 
         @Option(

@@ -13,6 +13,7 @@ import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.FreePorts;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.LogonOutcome;
+import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import io.usher.proto.v1.ReportLogonRequest;
 import io.usher.proto.v1.Session;
@@ -161,7 +162,7 @@ class DesktopSocketTest {
         });
 
         assertThat(launch().reason).succeedsWithin(TIMEOUT).isEqualTo("host_unreachable");
-        assertThat(portal.site.logons).hasSize(1);
+        assertThat(portal.site.logons).map(PrepareLogonRequest::getFence).containsExactly("7");
     }
 
     @Test

@@ -17,7 +17,7 @@ public final class ActivityScope {
     public static <T> Function<BrokerView, T> guarded(String action, Function<BrokerView, T> query) {
         Caller caller = Caller.current();
         return view -> {
-            if (view.securitySettings().restrictAuditors() && !caller.hasAny(ALLOWED)) {
+            if (!caller.hasAny(ALLOWED) && view.securitySettings().restrictAuditors()) {
                 throw Denial.of(action, ALLOWED, caller).because("it shows who worked when");
             }
             return query.apply(view);

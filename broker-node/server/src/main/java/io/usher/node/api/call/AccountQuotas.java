@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Limits how fast one account can make this broker write to the log. Decisions, remembered answers and the access
- * record are shared, so one user could otherwise push out everybody else's. Charge only an account that the caller has
+ * record are shared, so one user could otherwise push out everyone else's. Charge only an account that the caller has
  * authenticated, or strangers could use up its quota. Thread-safe.
  */
 public final class AccountQuotas {

@@ -81,7 +81,7 @@ public record Lockouts(List<String> consequences, boolean arePrevented) {
             return Optional.empty();
         }
         String upgrade = view.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION) ? "" : "'usher site upgrade' and ";
-        return Optional.of("a script can lock everybody out by revoking one role or certificate; run " + upgrade
+        return Optional.of("a script can lock everyone out by revoking one role or certificate; run " + upgrade
                 + "'usher security update --prevent-lockouts'");
     }
 

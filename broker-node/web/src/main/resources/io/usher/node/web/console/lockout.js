@@ -1,4 +1,4 @@
-// The confirmation of a revocation that locks everybody out. See dialog.js.
+// The confirmation of a revocation that locks everyone out. See dialog.js.
 import { sentence } from "./words.js";
 
 /** @typedef {{ allowLockout?: boolean }} Values */
