@@ -42,10 +42,12 @@ export async function restartAgent(host) {
   start([...host.enter, ...host.agent], join(host.logs, "agent.out"));
 }
 
-// The X servers of a user on all hosts.
+// The X servers of a user on all hosts. One that the kernel is still loading has its name, but no arguments yet.
 export async function screensOf(user) {
   const found = await Promise.all(site.hosts.map(async (host) => (await processes(host, user.name, "Xorg"))
-    .map(({ pid, words }) => new Screen(host, user, pid, words.find((word) => /^:\d+$/.test(word))))));
+    .map(({ pid, words }) => ({ pid, display: words.find((word) => /^:\d+$/.test(word)) }))
+    .filter(({ display }) => display)
+    .map(({ pid, display }) => new Screen(host, user, pid, display))));
   return found.flat();
 }
 
