@@ -298,10 +298,12 @@ public final class DesktopLab implements AutoCloseable {
         client.run("ip", "link", "add", "lab", "type", "bridge");
         client.run("ip", "address", "add", NETWORK + "1/24", "dev", "lab");
         client.run("ip", "link", "set", "lab", "up");
-        int width = 2 * WINDOW_WIDTH;
+        String screen = (2 * WINDOW_WIDTH) + "x" + WINDOW_HEIGHT + "x24";
         client.startProgram(
                 "Xvfb",
-                List.of("Xvfb", DISPLAY, "-screen", "0", width + "x" + WINDOW_HEIGHT + "x24", "-nolisten", "tcp"),
+                // Without -r, a key repeats if a busy machine delays its release. Without -noreset, a client that
+                // connects while the last one leaves is refused.
+                List.of("Xvfb", DISPLAY, "-screen", "0", screen, "-nolisten", "tcp", "-r", "-noreset"),
                 directory.resolve("client").resolve("xvfb.out"));
         Waiting.until(
                 "the client has a screen",
