@@ -24,7 +24,8 @@ async function awaitMaximized({ screen }, pattern) {
 
 async function assertSelectAllGives(client, text) {
   await client.pressControl("a");
-  await until(`"${text}" is selected`, async () => await client.screen.selectedText() === text);
+  await until(`"${text}" is selected`, async () => await client.screen.selectedText() === text)
+    .catch(async () => assert.fail(`${client.kind} selected "${await client.screen.selectedText()}", not "${text}"`));
 }
 
 // A message takes no keys, so its text is selected by dragging over it. That also proves that all of it is in view.

@@ -33,6 +33,8 @@ export function inChromium(story) {
       await story(browser);
       assert.deepEqual(pages().flatMap((page) => page.faults ?? []), []);
     } catch (error) {
+      // First, since the summary of a test run has only the first lines.
+      console.log(error);
       // A page that has crashed must not hide the story's error.
       await Promise.allSettled(pages().map(async (page, number) => {
         console.log(page.url(), page.faults, await page.locator("body").innerText());
