@@ -65,7 +65,8 @@ class AvailabilityStories {
         browser.run("downloadFile", SHARED_PORTAL, working.name(), working.password(), file.toString());
         site.afterStory(
                 site.lab().openWithClientOf(site.host(), working, List.of("/root/terminal.rdp", "+auto-reconnect")));
-        typeInRdpClient(working, "kept=after; touch before", "before");
+        // The terminal may get only the end of a line, so the file's name has to prove that the variable is set.
+        typeInRdpClient(working, "kept=same; touch $kept.before", "same.before");
         site.usher("host update h1 --max-sessions 1");
         LabUser queued = site.newUser();
         browser.run("joinQueue", SHARED_PORTAL, queued.name(), queued.password());
@@ -79,7 +80,7 @@ class AvailabilityStories {
         Files.delete(held);
 
         browser.run("awaitSignIn");
-        typeInRdpClient(working, "touch $kept", "after");
+        typeInRdpClient(working, "touch $kept.after", "same.after");
         machines.except(holder).get(0).type("usher host update h1 --max-sessions inherit --timeout 60s");
         machines.plugIn(holder);
         browser.run("awaitSeat");
