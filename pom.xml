@@ -129,6 +129,8 @@
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- Test processes at a time in one module: one for each core. With more, tests fail on timeouts. -->
     <test.forks>1C</test.forks>
+    <!-- Seconds after which a process of unit tests is considered hung and is killed. -->
+    <test.timeout>1800</test.timeout>
     <!-- JUnit tags, which integration-tests/README.md lists. scripts/test sets them for each tier. -->
     <test.excluded.groups>desktops,upgrade,release,benchmark</test.excluded.groups>
   </properties>
@@ -637,6 +639,8 @@
               <configuration>
                 <groups>desktops</groups>
                 <forkCount>2</forkCount>
+                <!-- The timeout covers all labs of a process, which take over half an hour on two slow cores. -->
+                <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                 <runOrder>alphabetical</runOrder>
                 <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>
               </configuration>
@@ -674,7 +678,7 @@
             <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <runOrder>reversealphabetical</runOrder>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <excludedGroups>${test.excluded.groups},native-sockets</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
