@@ -80,6 +80,8 @@ closing_lines() {
     /^\[(INFO|WARNING|ERROR)\]/ { left = 0 }
     $0 ~ ENVIRON["FAILURE"] { left = 20 }
     left-- > 0 || $0 ~ ENVIRON["COUNTS"]' "$1" | cut -c 1-300
+  # A timeout, a crashed test process or a format error fails the run without failing a test.
+  grep -qE "$failure" "$1" || awk '/^\[ERROR\] ./ && shown++ < 10' "$1" | cut -c 1-300
   { grep -E "$counts" "$1" || true; } | tr -d ',' | awk -v passed="$2" -v failed="$3" -v skipped="$4" '
     { passed += $4 - $6 - $8 - $10; failed += $6 + $8; skipped += $10 }
     END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }'
