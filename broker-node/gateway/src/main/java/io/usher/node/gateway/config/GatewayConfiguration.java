@@ -54,6 +54,7 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
             settings.find(PortalOptions.LISTEN)
                     .ifPresent(listen -> ownPort(PortalOptions.LISTEN, listen, settings, complaints));
             agentless(settings, complaints);
+            new Checks(settings, complaints).readable(GatewayOptions.HOSTS_CA);
             settings.find(GatewayOptions.MONITORING_LISTEN)
                     .ifPresent(listen -> monitoring(listen, settings, complaints));
         }
@@ -70,7 +71,8 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                 .forEach(port -> machine.address(GatewayOptions.PORTS, port.listen()));
         machine.address(PortalOptions.LISTEN);
         machine.certificate(PortalOptions.CERTIFICATE, PortalOptions.KEY);
-        List.of(PortalOptions.DIRECTORY_CA, PortalOptions.ISSUER_CA).forEach(machine::authorities);
+        List.of(PortalOptions.DIRECTORY_CA, PortalOptions.ISSUER_CA, GatewayOptions.HOSTS_CA)
+                .forEach(machine::authorities);
         for (Option<Path> secret : List.of(PortalOptions.SEARCH_PASSWORD, PortalOptions.CLIENT_SECRET)) {
             settings.find(secret).ifPresent(file -> machine.usable(secret, () -> SecretFile.read(file)));
         }

@@ -1,17 +1,23 @@
 package io.usher.node.gateway.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.usher.core.model.AddressRange;
 import io.usher.node.config.Address;
 import io.usher.node.config.option.ConfigurationException;
+import io.usher.node.config.option.MachineChecks;
 import io.usher.node.config.option.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a gateway is started with. */
 class GatewayConfigurationTest {
@@ -75,6 +81,23 @@ class GatewayConfigurationTest {
         assertThat(complaints(Map.of("ports", ports, "monitoring.listen", "127.0.0.1:3389")))
                 .containsExactly("--monitoring-listen: monitoring.listen: 127.0.0.1:3389 is taken by ports,"
                         + " 127.0.0.1:3389; choose another port for one of them");
+    }
+
+    @Test
+    void configCheckNamesAnUnusableCaOfAgentlessHosts(@TempDir Path folder) throws IOException {
+        Path ca = folder.resolve("ca.crt");
+        Map<String, String> flags = Map.of(
+                "ports", "127.0.0.1:3389=office",
+                "agentless-hosts.listen", "127.0.0.1:3391",
+                "agentless-hosts.ca", ca.toString());
+        assertThat(complaints(flags)).singleElement().asString().contains("agentless-hosts.ca", "none at " + ca);
+
+        Files.writeString(ca, "text");
+        GatewayConfiguration configuration = new GatewayConfiguration();
+        var loaded = configuration.load(new Sources(Optional.empty(), Map.of(), flags));
+
+        assertThatThrownBy(() -> MachineChecks.require(configuration, List.of(loaded.settings()), Instant.now()))
+                .hasMessageContainingAll("agentless-hosts.ca", ca.toString());
     }
 
     @Test
