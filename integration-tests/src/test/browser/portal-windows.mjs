@@ -46,6 +46,11 @@ async function withNewCertificate(page) {
     await page.waitForFunction(showsRed);
     await until("it is trusted", async () => (await trust()).trusted.certificateSha256 === presented.certificateSha256);
   });
+  await step("she leaves at once, and keeps that session", async () => {
+    await page.goto(portal);
+    const state = async () => (await usher("session", "list")).sessions[0]?.state;
+    await until("her session is disconnected", async () => (await state()) === "STATE_DISCONNECTED");
+  });
 }
 
 async function withPassword(browser) {

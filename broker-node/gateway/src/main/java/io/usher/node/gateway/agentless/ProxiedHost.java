@@ -293,6 +293,20 @@ final class ProxiedHost implements AutoCloseable {
 
         @Override
         public void left(boolean wasAnswered) {
+            if (hasArrived || !wasAnswered) {
+                reportDeparture();
+                return;
+            }
+            // A short logon can prove a new certificate with too little traffic to count as a screen.
+            var unused = identity.verify().thenAccept(verdict -> {
+                if (verdict == Verdict.VERDICT_TRUSTED && !end.isDone()) {
+                    arrive();
+                }
+                reportDeparture();
+            });
+        }
+
+        private void reportDeparture() {
             connection.ifPresent(sessions::left);
             if (!isTrusted && !hasArrived) {
                 foundNobody();
