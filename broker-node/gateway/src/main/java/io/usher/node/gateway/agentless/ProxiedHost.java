@@ -6,7 +6,6 @@ import io.usher.node.agent.Agent;
 import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentThreads;
-import io.usher.node.agent.Entry;
 import io.usher.node.agent.health.CheckResult;
 import io.usher.node.agent.health.HealthCheck;
 import io.usher.node.agent.health.HealthMonitor;
@@ -17,15 +16,11 @@ import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.session.ProxiedSessions;
 import io.usher.node.config.Address;
 import io.usher.node.process.BootClock;
-import io.usher.node.rdp.Admission;
-import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.HostProbe;
 import io.usher.node.rdp.HostRouter;
-import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.HealthProblem;
-import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,7 +118,8 @@ final class ProxiedHost implements AutoCloseable {
                                 Optional.of(checks(surroundings.clock())),
                                 portalLogons::add)),
                 surroundings.threads());
-        this.router = new HostRouter(unresolved(listed), new Entrance(), TIMEOUT);
+        this.router = new HostRouter(
+                unresolved(listed), new HostAdmission(agent, sessions, identity, portalLogons::remove), TIMEOUT);
     }
 
     /** Reads the results of {@link #look}, so that the host gets no further probes. */
@@ -201,117 +196,5 @@ final class ProxiedHost implements AutoCloseable {
     @Override
     public void close() {
         agent.close();
-    }
-
-    /** Admits users by their tickets, and tracks their connections. */
-    private final class Entrance implements TicketPolicy {
-
-        @Override
-        public CompletionStage<Admission> admit(String token, InetSocketAddress client) {
-            return agent.clients().admit(token, client.getAddress()).thenCompose(this::verified);
-        }
-
-        private CompletionStage<Admission> verified(Entry entry) {
-            if (!(entry instanceof Entry.Granted granted)) {
-                return CompletableFuture.completedFuture(new Admission.Refused(((Entry.Denied) entry).reason()));
-            }
-            return identity.verify().thenApply(verdict -> admission(granted, verdict));
-        }
-
-        private Admission admission(Entry.Granted granted, Verdict verdict) {
-            boolean isPortal = portalLogons.remove("sessions/" + granted.session());
-            boolean isTrusted = verdict == Verdict.VERDICT_TRUSTED;
-            Follower follower = new Follower(granted, isTrusted);
-            agent.clients().connected(granted.session()).thenRun(follower::closeUnlessAnswered);
-            if (!isTrusted && !(isPortal && verdict == Verdict.VERDICT_KERBEROS_ONLY)) {
-                // As with a host that does not answer, a new session ends, so that its user can go elsewhere.
-                follower.left(false);
-                return new Admission.Refused("host_certificate");
-            }
-            return new Admission.Admitted(granted.session().toString(), follower);
-        }
-
-        @Override
-        public void turnedAway(String token) {
-            agent.clients().turnAway(token);
-        }
-    }
-
-    private final class Follower implements ConnectionListener {
-        private final Entry.Granted entry;
-        private final boolean isTrusted;
-        private volatile boolean hasArrived;
-        private final CompletableFuture<Void> end = new CompletableFuture<>();
-        private volatile Optional<ProxiedSessions.Connection> connection = Optional.empty();
-
-        Follower(Entry.Granted entry, boolean isTrusted) {
-            this.isTrusted = isTrusted;
-            this.entry = entry;
-        }
-
-        @Override
-        public CompletionStage<Void> end() {
-            return end;
-        }
-
-        /** Once there is a session, an order to log off or disconnect reaches the connection through that. */
-        void closeUnlessAnswered() {
-            if (connection.isEmpty()) {
-                end.complete(null);
-            }
-        }
-
-        /** A session that began any earlier would tie its user to a host that does not work. */
-        @Override
-        public void answered() {
-            if (isTrusted) {
-                arrive();
-            }
-        }
-
-        private void arrive() {
-            hasArrived = true;
-            // Without an answer of the brokers the agent does not know the user.
-            connection = entry.user().map(user -> sessions.arrived(new UserName(user)));
-            connection.ifPresent(known -> known.end().thenAccept(end::complete));
-            agent.look();
-        }
-
-        /** A host with a new certificate gets this far only if Kerberos has proved it. */
-        @Override
-        public void showsScreen() {
-            if (!hasArrived) {
-                arrive();
-            }
-            agent.clients().showsScreen(entry);
-        }
-
-        @Override
-        public void foundNobody() {
-            agent.clients().foundNobody(entry);
-        }
-
-        @Override
-        public void left(boolean wasAnswered) {
-            if (hasArrived || !wasAnswered) {
-                reportDeparture();
-                return;
-            }
-            // A short logon can prove a new certificate with too little traffic to count as a screen.
-            var unused = identity.verify().thenAccept(verdict -> {
-                if (verdict == Verdict.VERDICT_TRUSTED && !end.isDone()) {
-                    arrive();
-                }
-                reportDeparture();
-            });
-        }
-
-        private void reportDeparture() {
-            connection.ifPresent(sessions::left);
-            if (!isTrusted && !hasArrived) {
-                foundNobody();
-            }
-            agent.clients().left(entry, hasArrived);
-        }
     }
 }
