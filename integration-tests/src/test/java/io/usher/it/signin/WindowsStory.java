@@ -78,7 +78,7 @@ final class WindowsStory {
                 .containsExactly(
                         "logon Kerberos corp.example|vera|" + password,
                         "logon Kerberos corp.example|vera|" + password,
-                        "logon Kerberos corp.example|vera|" + password,
+                        "logon Kerberos |vera@corp.example|" + password,
                         "refused NTLM");
         assertThat(site.folder().resolve("gateway.log")).content().doesNotContain(password, NlaHosts.LOCAL_PASSWORD);
     }

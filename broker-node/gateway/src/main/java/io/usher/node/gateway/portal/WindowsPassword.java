@@ -7,6 +7,7 @@ import io.usher.node.wire.SignInToken;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * The password that a user types for hosts that require NLA, if the sign-in has none that they accept. It has a sealed
@@ -35,9 +36,11 @@ final class WindowsPassword {
 
     /** @param ofSignIn is used until the user has typed another password; empty for none */
     static NlaLogon logon(Exchange exchange, Visitor visitor, String host, String ofSignIn) {
+        // An agentless host reports the name that began the session, but the password belongs to this sign-in.
+        Optional<String> account = host.isEmpty() ? Optional.empty() : Optional.of(visitor.user());
         return exchange.cookie(COOKIE)
                 .flatMap(value -> visitor.seal().open(Seal.Purpose.WINDOWS_PASSWORD, value))
-                .map(kept -> new NlaLogon(host, SignInSecrets.of(kept).password(), kept.getString("entry")))
-                .orElseGet(() -> new NlaLogon(host, ofSignIn, SignInToken.sha256(visitor.token())));
+                .map(kept -> new NlaLogon(host, account, SignInSecrets.of(kept).password(), kept.getString("entry")))
+                .orElseGet(() -> new NlaLogon(host, account, ofSignIn, SignInToken.sha256(visitor.token())));
     }
 }

@@ -64,7 +64,7 @@ final class HostAuthenticator {
             return Future.failedFuture(
                     new RelayException("windows_password_needed", "the host requires NLA, and so a password"));
         }
-        WindowsAccount account = client.account(user);
+        WindowsAccount account = client.account(logon.account().orElse(user));
         CompletableFuture<Boolean> isRefused = new CompletableFuture<>();
         // Each attempt waits for the one before it.
         CompletableFuture<Boolean> wasRefused = Objects.requireNonNullElseGet(
