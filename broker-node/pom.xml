@@ -123,6 +123,10 @@
               <addClasspath>true</addClasspath>
               <mainClass>io.usher.node.command.Main</mainClass>
             </manifest>
+            <manifestEntries>
+              <!-- For EnterpriseLogin: the JDK has no public API for Kerberos enterprise names. -->
+              <Add-Exports>java.security.jgss/sun.security.krb5 java.security.jgss/sun.security.jgss.krb5</Add-Exports>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
