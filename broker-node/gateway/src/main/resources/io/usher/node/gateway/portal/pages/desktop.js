@@ -22,7 +22,9 @@ import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
 
 // Reasons for which a Remote Desktop program gets further than the browser.
-const FOR_A_PROGRAM = ["host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed"];
+const FOR_A_PROGRAM = [
+  "host_needs_client", "host_prepares_no_logons", "host_tls_too_old", "nla_failed", "windows_ntlm_blocked"
+];
 
 // So long a logon is left alone before the desktop takes a size that the window got meanwhile.
 const LOGON = 4_000;
