@@ -44,10 +44,10 @@ class Messages:
 
     def show_failure(self, resource: str, name: str, environment: Environment) -> None:
         text = _FAILURE[language_of(environment.variables)].format(name=name)
-        self._show(resource, text, environment, FAILURE_TIMEOUT)
+        self.show(resource, text, environment, FAILURE_TIMEOUT)
 
     def show_nothing_to_open(self, environment: Environment) -> None:
-        self._show("", _NOTHING_TO_OPEN[language_of(environment.variables)], environment, NOTHING_TO_OPEN_TIMEOUT)
+        self.show("", _NOTHING_TO_OPEN[language_of(environment.variables)], environment, NOTHING_TO_OPEN_TIMEOUT)
 
     def next_deadline(self) -> Optional[float]:
         """None if no message is open."""
@@ -65,7 +65,7 @@ class Messages:
         for resource in list(self._open):
             self.dismiss(resource)
 
-    def _show(self, resource: str, text: str, environment: Environment, timeout: float) -> None:
+    def show(self, resource: str, text: str, environment: Environment, timeout: float) -> None:
         self.dismiss(resource)
         if len(self._open) >= MAX_MESSAGES:
             self.dismiss(next(iter(self._open)))
