@@ -14,10 +14,12 @@ import io.usher.node.gateway.portal.rdp.DeadServerInterceptor;
 import io.usher.node.gateway.portal.rdp.DesktopRelay;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostConnector;
+import io.usher.node.gateway.portal.rdp.HostEnding;
 import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
@@ -28,7 +30,10 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.ZoneId;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +51,9 @@ record DesktopRoute(
     private static final Logger LOG = LoggerFactory.getLogger(DesktopRoute.class);
 
     private static final int US_KEYBOARD = 0x409;
+    private static final Set<String> TIME_ZONES = Set.copyOf(ZoneId.getAvailableZoneIds());
+    private static final Set<LaunchState> SEATED =
+            Set.of(LaunchState.PENDING, LaunchState.CONNECTED, LaunchState.DISCONNECTED);
     /** A probe that succeeds takes one second. */
     private static final long SLOW_PROBE_MILLIS = 1_500;
 
@@ -75,7 +83,8 @@ record DesktopRoute(
         /** Stays empty for a screen that a user shares with the help desk. */
         private Optional<Launch> opened = Optional.empty();
 
-        private boolean isAgentless;
+        /** Of an agentless host; otherwise empty. */
+        private String hostName = "";
 
         Tab(DesktopRoute route, Exchange exchange, Visitor visitor, ServerWebSocket socket) {
             this.socket = socket;
@@ -126,7 +135,7 @@ record DesktopRoute(
                                     route.brokers().timeout(),
                                     new DeadServerInterceptor()))
                     .onSuccess(this::describe)
-                    .onSuccess(host -> isAgentless = !host.getHostName().isEmpty())
+                    .onSuccess(host -> hostName = host.getHostName())
                     .compose(host -> HostPassword.choose(exchange, visitor, route.brokers(), launch, host)
                             .map(password -> destination(launch, host, password)));
         }
@@ -161,7 +170,7 @@ record DesktopRoute(
                     launch.endpoints().stream().map(Address::parse).toList(),
                     launch.ticket(),
                     HostVerifier.of(host, route.brokers()),
-                    new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard),
+                    new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard).from(client()),
                     launch.terms().blocked(),
                     // Only PAM knows one-time passwords.
                     host.getOneTimePassword().isEmpty()
@@ -169,11 +178,19 @@ record DesktopRoute(
                             : Optional.empty());
         }
 
+        private LogonData.Client client() {
+            Optional<ZoneId> timeZone = exchange.context().queryParam("time-zone").stream()
+                    .filter(TIME_ZONES::contains)
+                    .findFirst()
+                    .map(ZoneId::of);
+            return new LogonData.Client(exchange.client(), timeZone);
+        }
+
         /** The page reports the other failures. This one ejects the host, so the page's word is not enough. */
         @Override
         public Future<?> connectFailed(Throwable cause) {
             LogonOutcome outcome = LogonReports.outcomeOf(cause);
-            if (opened.isEmpty() || isAgentless || outcome != LogonOutcome.LOGON_OUTCOME_UNREACHABLE) {
+            if (opened.isEmpty() || isAgentless() || outcome != LogonOutcome.LOGON_OUTCOME_UNREACHABLE) {
                 return Future.succeededFuture();
             }
             Launch launch = opened.get();
@@ -216,7 +233,7 @@ record DesktopRoute(
          */
         @Override
         public Future<Boolean> hasHostMoved() {
-            if (!isAgentless) {
+            if (!isAgentless()) {
                 return Future.succeededFuture(false);
             }
             Launch launch = opened.orElseThrow();
@@ -228,6 +245,55 @@ record DesktopRoute(
                             ? Future.succeededFuture(false)
                             : LaunchState.of(launch, exchange, route.brokers())
                                     .map(state -> state == LaunchState.DISCONNECTED));
+        }
+
+        @Override
+        public boolean isAgentless() {
+            return !hostName.isEmpty();
+        }
+
+        @Override
+        public Future<?> hostEnded(HostEnding ending) {
+            Launch launch = opened.orElseThrow();
+            LOG.info(
+                    "ended user='{}' host={} session={} reason={}: {}",
+                    visitor,
+                    hostName,
+                    launch,
+                    ending.reason(),
+                    ending.detail());
+            return switch (ending.kind()) {
+                case REFUSED -> refused(launch, ending.detail());
+                case LOGGED_OFF -> freeSeat(launch);
+                case DISCONNECTED -> Future.succeededFuture();
+            };
+        }
+
+        /**
+         * After this outcome, the user's next click prefers another host. A session from an earlier launch stays, since
+         * it may hold work.
+         */
+        private Future<?> refused(Launch launch, String detail) {
+            LogonOutcome outcome = LogonOutcome.LOGON_OUTCOME_NO_RESPONSE;
+            return exchange.after(route.reports().failed(launch.session(), launch.fence(), outcome, detail))
+                    .compose(report -> launch.isNew() ? freeSeat(launch) : Future.succeededFuture());
+        }
+
+        /** Goes through the brokers, since another gateway may represent the host. Spares a later launch. */
+        private Future<Void> freeSeat(Launch launch) {
+            EndOwnSessionRequest request = EndOwnSessionRequest.newBuilder()
+                    .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
+                    .setSession(launch.session())
+                    .setRequestId(UUID.randomUUID().toString())
+                    .build();
+            return LaunchState.of(launch, exchange, route.brokers())
+                    .compose(state -> SEATED.contains(state)
+                            ? exchange.after(
+                                    route.brokers().callAsync(LogonServiceGrpc.getEndOwnSessionMethod(), request))
+                            : Future.succeededFuture())
+                    .onFailure(cause ->
+                            LOG.warn("could not free the seat of session={}: {}", launch, CallFailures.message(cause)))
+                    .mapEmpty();
         }
 
         @Override

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.gateway.portal.rdp.BrowserBytes;
+import io.usher.node.gateway.portal.rdp.HostBytes;
 import io.usher.node.nla.FakeNlaHost;
 import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.FreePorts;
@@ -128,6 +129,20 @@ class DesktopSocketTest {
             stop();
             start(Files.createTempDirectory(folder, "next"));
         }
+    }
+
+    @Test
+    void theErrorCodesOfAHostWithAnAgentAreLeftToTheBrowser() throws Exception {
+        TabClient tab = launch();
+        try (SSLSocket host = secured(door(CONFIRM))) {
+            tab.connect();
+            byte[] logOff = HostBytes.of("active logon 12").getBytes();
+            long expected = tab.received.get() + logOff.length;
+            host.getOutputStream().write(logOff);
+
+            await().atMost(TIMEOUT).until(() -> tab.received.get() == expected);
+        }
+        assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("host_closed");
     }
 
     @Test

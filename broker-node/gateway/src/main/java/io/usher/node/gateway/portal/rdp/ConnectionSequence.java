@@ -1,18 +1,12 @@
 package io.usher.node.gateway.portal.rdp;
 
+import io.usher.node.gateway.portal.rdp.ironrdpfixes.FrameLimitFix;
 import io.vertx.core.buffer.Buffer;
 
-/**
- * Splits the browser's stream into packets and rewrites three of them during the RDP connection sequence. After that,
- * it leaves the bytes alone.
- */
+/** Follows the browser through the RDP connection sequence, and rewrites three of its packets. */
 final class ConnectionSequence {
     /** The whole sequence takes some 2 KiB. This leaves the Client Info room to grow within MCS' lengths. */
     private static final int LARGEST_PACKET = 8 << 10;
-
-    private static final int TPKT_VERSION = 3;
-    private static final int TPKT_HEADER = 4;
-    private static final int SMALLEST_PACKET = 8;
 
     private enum Next {
         CONNECT_INITIAL,
@@ -23,8 +17,8 @@ final class ConnectionSequence {
 
     private final LogonData logon;
     private final int protocol;
+    private final PacketSplitter splitter = new PacketSplitter();
     private Next next = Next.CONNECT_INITIAL;
-    private Buffer unfinished = Buffer.buffer();
 
     /** @param protocol the security protocol that the host has chosen */
     ConnectionSequence(LogonData logon, int protocol) {
@@ -42,44 +36,26 @@ final class ConnectionSequence {
      * @throws RelayException if they are not valid RDP
      */
     Buffer pass(Buffer bytes) {
-        if (isOver()) {
-            return bytes;
-        }
-        Buffer in = unfinished.appendBuffer(bytes);
-        Buffer out = Buffer.buffer();
-        int start = 0;
-        while (!isOver() && in.length() - start >= TPKT_HEADER) {
-            int length = in.getUnsignedShort(start + 2);
-            if (in.getByte(start) != TPKT_VERSION || length < SMALLEST_PACKET || length > LARGEST_PACKET) {
-                throw RelayException.malformed("a TPKT packet of up to " + LARGEST_PACKET + " bytes");
-            }
-            if (in.length() - start < length) {
-                break;
-            }
-            out.appendBuffer(edit(Buffer.buffer(in.getBytes(start, start + length))));
-            start += length;
-        }
-        unfinished = start == 0 ? in : Buffer.buffer(in.getBytes(start, in.length()));
-        return isOver() ? out.appendBuffer(unfinished) : out;
+        return splitter.rewrite(bytes, this::edit);
     }
 
     private Buffer edit(Buffer packet) {
-        try {
-            if (next == Next.CONNECT_INITIAL && PacketEdits.isConnectInitial(packet)) {
-                next = Next.CLIENT_INFO;
-                return PacketEdits.connectInitial(packet, logon, protocol);
-            }
-            if (next == Next.CLIENT_INFO && PacketEdits.isClientInfo(packet)) {
-                next = Next.CONFIRM_ACTIVE;
-                return PacketEdits.clientInfo(packet, logon);
-            }
-            if (next == Next.CONFIRM_ACTIVE && PacketEdits.isConfirmActive(packet)) {
-                next = Next.NOTHING;
-                return PacketEdits.confirmActive(packet);
-            }
-            return packet;
-        } catch (IndexOutOfBoundsException e) {
-            throw RelayException.malformed("a packet that matches its length fields");
+        if (!isOver() && (!PacketSplitter.isTpkt(packet) || packet.length() > LARGEST_PACKET)) {
+            throw RelayException.malformed("a TPKT packet of up to " + LARGEST_PACKET + " bytes");
         }
+        if (next == Next.CONNECT_INITIAL && PacketEdits.isConnectInitial(packet)) {
+            next = Next.CLIENT_INFO;
+            return PacketEdits.connectInitial(packet, logon, protocol);
+        }
+        if (next == Next.CLIENT_INFO && PacketEdits.isClientInfo(packet)) {
+            next = Next.CONFIRM_ACTIVE;
+            return PacketEdits.clientInfo(packet, logon);
+        }
+        // A host may repeat the exchange of capabilities, as when it connects the user to an existing session.
+        if ((next == Next.CONFIRM_ACTIVE || isOver()) && PacketEdits.isConfirmActive(packet)) {
+            next = Next.NOTHING;
+            FrameLimitFix.apply(packet.slice(PacketEdits.payload(packet), packet.length()));
+        }
+        return packet;
     }
 }

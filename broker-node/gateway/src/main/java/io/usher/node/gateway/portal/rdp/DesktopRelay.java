@@ -8,6 +8,7 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,8 @@ public final class DesktopRelay {
     private static final int BEATS_TO_CONNECT = 180;
     /** Interval between checks that the connection is still allowed, in heartbeats. */
     private static final int BEATS_TO_CHECK = 20;
+    /** How long the page waits for the brokers to hear why a host has ended the connection. */
+    private static final long REPORT_SECONDS = 5;
 
     /** Decides about the connection. Its futures complete on the relay's event loop. */
     public interface Admission {
@@ -46,6 +49,12 @@ public final class DesktopRelay {
         /** Returns whether the connection to the host is dead, and a new one would take another way. */
         Future<Boolean> hasHostMoved();
 
+        /** Whether the host that was opened has no agent, so that only its packets tell what becomes of a session. */
+        boolean isAgentless();
+
+        /** Hears why an agentless host has ended the connection, before the page does. */
+        Future<?> hostEnded(HostEnding ending);
+
         /** Called once, when the connection has ended. */
         void ended();
     }
@@ -57,6 +66,7 @@ public final class DesktopRelay {
     private Optional<NetSocket> host = Optional.empty();
     private Optional<ConnectionSequence> sequence = Optional.empty();
     private Optional<TransferFilter> filter = Optional.empty();
+    private Optional<HostEnding> ending = Optional.empty();
     private Future<Boolean> moveCheck = Future.succeededFuture(false);
     private long timer;
     private int beats;
@@ -86,7 +96,7 @@ public final class DesktopRelay {
     }
 
     private void received(Buffer message) {
-        if (hasEnded) {
+        if (hasEnded || ending.isPresent()) {
             return;
         }
         if (host.isPresent()) {
@@ -118,9 +128,23 @@ public final class DesktopRelay {
         host = Optional.of(socket);
         sequence = Optional.of(connected.sequence());
         browser.write(connected.answer());
-        socket.handler(bytes -> forward(bytes, socket, browser));
+        Optional<HostWatch> watch = admission.isAgentless() ? Optional.of(new HostWatch()) : Optional.empty();
+        socket.handler(bytes -> watch.flatMap(reader -> reader.read(bytes))
+                .ifPresentOrElse(given -> hostEnded(socket, given), () -> forward(bytes, socket, browser)));
         socket.exceptionHandler(cause -> broke("host_closed", cause));
         socket.endHandler(closed -> end("host_closed"));
+    }
+
+    /** The browser's client does not get these last bytes: it would end the connection before the page knows why. */
+    private void hostEnded(NetSocket socket, HostEnding given) {
+        if (ending.isPresent()) {
+            return;
+        }
+        ending = Optional.of(given);
+        socket.endHandler(null)
+                .exceptionHandler(cause -> LOG.debug("a host reset the connection that it had ended", cause))
+                .close();
+        admission.hostEnded(given).timeout(REPORT_SECONDS, TimeUnit.SECONDS).onComplete(heard -> end(given.reason()));
     }
 
     private void forward(Buffer bytes, ReadStream<Buffer> from, WriteStream<Buffer> to) {
@@ -184,7 +208,7 @@ public final class DesktopRelay {
         vertx.cancelTimer(timer);
         host.ifPresent(NetSocket::close);
         if (!browser.isClosed()) {
-            browser.writeTextMessage(reason);
+            browser.writeTextMessage(ending.map(HostEnding::reason).orElse(reason));
             browser.close();
         }
         admission.ended();

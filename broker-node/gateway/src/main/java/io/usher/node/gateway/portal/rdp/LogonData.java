@@ -1,6 +1,9 @@
 package io.usher.node.gateway.portal.rdp;
 
 import io.usher.node.nla.WindowsAccount;
+import java.net.InetAddress;
+import java.time.ZoneId;
+import java.util.Optional;
 
 /**
  * The logon data that the gateway sends to a session host on behalf of the browser.
@@ -10,17 +13,36 @@ import io.usher.node.nla.WindowsAccount;
  * @param password the user's own or a one-time password; empty if none is known
  * @param commandLine of an application; empty for a desktop
  * @param keyboardLayout identifier of the layout as in Windows, such as 0x407 for German
+ * @param client empty for a shared screen
  */
-public record LogonData(String domain, String account, String password, String commandLine, int keyboardLayout) {
+public record LogonData(
+        String domain,
+        String account,
+        String password,
+        String commandLine,
+        int keyboardLayout,
+        Optional<Client> client) {
+
+    /**
+     * Where the user is.
+     *
+     * @param timeZone empty if the browser has named none that the gateway knows
+     */
+    public record Client(InetAddress address, Optional<ZoneId> timeZone) {}
 
     /** Without a domain, which xrdp would take for the name of a session type. */
     public LogonData(String account, String password, String commandLine, int keyboardLayout) {
-        this("", account, password, commandLine, keyboardLayout);
+        this("", account, password, commandLine, keyboardLayout, Optional.empty());
+    }
+
+    /** Returns the same logon from a known client. */
+    public LogonData from(Client known) {
+        return new LogonData(domain, account, password, commandLine, keyboardLayout, Optional.of(known));
     }
 
     /** The same with the credentials that the host has accepted through NLA. */
     LogonData as(WindowsAccount accepted, String itsPassword) {
-        return new LogonData(accepted.domain(), accepted.user(), itsPassword, commandLine, keyboardLayout);
+        return new LogonData(accepted.domain(), accepted.user(), itsPassword, commandLine, keyboardLayout, client);
     }
 
     /** Without the password. */

@@ -18,6 +18,8 @@ const HOST_FAILURES = [
   "host_closed", "host_unreachable", "host_is_lost", "host_certificate", "host_prepares_no_logons", "no_account",
   "session_not_found", "protocol", "timeout", LAUNCH_FAILED, NO_DESKTOP
 ];
+// Refusals by an agentless host. The gateway has reported them, and has ended the session if it was new.
+const REFUSALS = ["windows_logon_denied", "host_refused", "host_licensing", "host_redirected", "host_needs_client"];
 
 export class Logon {
   #clicked;
@@ -72,6 +74,9 @@ export class Logon {
     const early = reason === "switched" ? undefined : await this.#applicationVerdict;
     if (early?.released) {
       return this.#decide(early, LAUNCH_FAILED);
+    }
+    if (REFUSALS.includes(reason)) {
+      return reason;
     }
     if (wasShown && reason !== LAUNCH_FAILED) {
       this.#hadDesktop = true;

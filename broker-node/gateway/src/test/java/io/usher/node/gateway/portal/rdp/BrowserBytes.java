@@ -14,7 +14,6 @@ import org.bouncycastle.asn1.DERUTF8String;
 /** What the RDP client in a browser sends, as far as the gateway reads it. */
 public final class BrowserBytes {
     static final int CORE = 7 + 2 + 4 + 2;
-    static final String EXTENDED_INFO = "extended info";
 
     private BrowserBytes() {}
 
@@ -51,10 +50,19 @@ public final class BrowserBytes {
     }
 
     static Buffer clientInfo(int flags, List<String> texts) {
+        return clientInfo(flags, texts, 2, "127.0.0.1");
+    }
+
+    static Buffer clientInfo(int flags, List<String> texts, int addressFamily, String address) {
         Buffer info = Buffer.buffer().appendIntLE(0x40).appendIntLE(0).appendIntLE(flags);
         texts.forEach(text -> info.appendUnsignedShortLE(2 * text.length()));
         texts.forEach(text -> info.appendBytes((text + "\0").getBytes(StandardCharsets.UTF_16LE)));
-        return data(info.appendString(EXTENDED_INFO));
+        info.appendUnsignedShortLE(addressFamily);
+        for (String text : List.of(address + "\0", "C:\0")) {
+            info.appendUnsignedShortLE(2 * text.length()).appendBytes(text.getBytes(StandardCharsets.UTF_16LE));
+        }
+        // Time zone, session id and performance flags.
+        return data(info.appendBytes(new byte[172 + 4]).appendIntLE(0x86));
     }
 
     static Buffer confirmActive(int unacknowledgedFrames) {
@@ -74,13 +82,13 @@ public final class BrowserBytes {
                 .appendIntLE(unacknowledgedFrames));
     }
 
-    private static Buffer data(Buffer payload) {
+    static Buffer data(Buffer payload) {
         return tpkt(Buffer.buffer(new byte[] {0x64, 0, 1, 3, (byte) 0xeb, 0x70})
                 .appendUnsignedShort(0x8000 | payload.length())
                 .appendBuffer(payload));
     }
 
-    private static Buffer tpkt(Buffer mcs) {
+    static Buffer tpkt(Buffer mcs) {
         return Buffer.buffer(new byte[] {3, 0})
                 .appendUnsignedShort(7 + mcs.length())
                 .appendBytes(new byte[] {2, (byte) 0xf0, (byte) 0x80})

@@ -10,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,8 @@ import org.junit.jupiter.api.Test;
  * What the gateway reads and edits of a browser's bytes, and that no bytes make it fail otherwise than by a refusal.
  */
 class BrowserPacketsTest {
-    private static final LogonData LOGON = new LogonData("jürgen", "pass\uD83D\uDD11word", "lowriter", 0x407);
+    private static final LogonData LOGON = new LogonData("jürgen", "pass\uD83D\uDD11word", "lowriter", 0x407)
+            .from(new LogonData.Client(InetAddress.getLoopbackAddress(), Optional.empty()));
     private static final int ROUNDS = 5_000;
 
     private final long seed = Long.getLong("usher.test.seed", new Random().nextLong());
@@ -29,7 +32,7 @@ class BrowserPacketsTest {
     @Test
     void theHostGetsLayoutLogonAndFewFramesHoweverTheBytesAreCut() {
         Buffer keys = Buffer.buffer(new byte[] {4, 4, 0, 30});
-        Buffer sent = BrowserBytes.sequence().appendBuffer(keys);
+        Buffer sent = BrowserBytes.sequence().appendBuffer(keys).appendBuffer(confirmActive(20));
         Buffer expected = connectInitial()
                 .setIntLE(CORE + 16, 0x407)
                 .setIntLE(CORE + 212, 2)
@@ -38,7 +41,8 @@ class BrowserPacketsTest {
                 .appendBuffer(erectDomain())
                 .appendBuffer(clientInfo(0x18, List.of("", "jürgen", LOGON.password(), "lowriter", "")))
                 .appendBuffer(confirmActive(4))
-                .appendBuffer(keys);
+                .appendBuffer(keys)
+                .appendBuffer(confirmActive(4));
 
         for (int round = 0; round < 200; round++) {
             assertThat(inPieces(sent.getBytes())).as("seed %d", seed).isEqualTo(expected);
@@ -54,10 +58,22 @@ class BrowserPacketsTest {
     }
 
     @Test
-    void aPacketLargerThanAnyOfTheSequenceIsRefusedByItsHeader() {
-        Buffer header = Buffer.buffer(new byte[] {3, 0, (byte) 0xff, (byte) 0xff});
+    void theHostGetsAnIpv6AddressWithoutItsScopeAndMaySendSound() throws IOException {
+        List<String> texts = List.of("", "bob", "", "", "");
+        LogonData logon = new LogonData("bob", "", "", 0)
+                .from(new LogonData.Client(InetAddress.getByName("fe80::7%1"), Optional.empty()));
 
-        assertThatThrownBy(() -> new ConnectionSequence(LOGON, 2).pass(header)).isInstanceOf(RelayException.class);
+        assertThat(PacketEdits.clientInfo(clientInfo(0x80010, texts), logon))
+                .isEqualTo(clientInfo(0x10, texts, 0x17, "fe80:0:0:0:0:0:0:7"));
+    }
+
+    @Test
+    void hugePacketsAndInputAreRefusedDuringTheSequence() {
+        for (Buffer packet :
+                List.of(BrowserBytes.tpkt(Buffer.buffer(new byte[8 << 10])), Buffer.buffer(new byte[] {4, 4, 0, 30}))) {
+            assertThatThrownBy(() -> new ConnectionSequence(LOGON, 2).pass(packet))
+                    .hasMessageContaining("a TPKT packet of up to");
+        }
     }
 
     @Test

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.testing.FuzzTarget;
 import io.vertx.core.buffer.Buffer;
+import java.net.InetAddress;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** The RDP packets that the gateway edits. Where the stream is cut must not matter. */
 class ConnectionSequenceFuzzTest extends FuzzTarget {
-    private static final LogonData LOGON = new LogonData("alice", "secret", "editor", 0x407);
+    private static final LogonData LOGON = new LogonData("alice", "secret", "editor", 0x407)
+            .from(new LogonData.Client(InetAddress.getLoopbackAddress(), Optional.of(ZoneId.of("Europe/Berlin"))));
 
     @Override
     protected List<byte[]> seeds() {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.usher.node.gateway.portal.rdp.ironrdpfixes;
+
+import org.jspecify.annotations.NullMarked;
