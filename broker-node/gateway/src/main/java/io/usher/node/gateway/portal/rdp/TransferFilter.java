@@ -9,17 +9,13 @@ import java.util.Set;
  * files only on request, so this one direction is enough.
  *
  * <p>The user controls the browser, and could give a channel any name. So every virtual channel is read as the
- * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives, printers and dynamic
- * channels. Sound needs two confirmations, which read as clipboard messages without data.
+ * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives and dynamic channels.
+ * Sound needs two confirmations, which read as clipboard messages without data. A printout counts as a file from the
+ * host.
  */
 final class TransferFilter {
-    private static final int TPKT_VERSION = 3;
     private static final int X224_DATA = 0x02f0;
-    private static final int MCS = 7;
     private static final int SEND_DATA_REQUEST = 25;
-    private static final int CHANNEL = 10;
-    /** Carries input and everything else that is not a virtual channel. */
-    private static final int IO_CHANNEL = 1003;
 
     private static final int CHUNK_HEADER = 8;
     private static final int FIRST_CHUNK = 1;
@@ -42,7 +38,7 @@ final class TransferFilter {
     private static final int NONE = -1;
 
     private final Set<Transfer> blocked;
-    private Buffer unfinished = Buffer.buffer();
+    private final PacketSplitter splitter = new PacketSplitter();
     /** The channel on which an allowed message has begun and not ended. */
     private int openChannel = NONE;
 
@@ -58,68 +54,34 @@ final class TransferFilter {
      * @throws RelayException if they are not valid RDP
      */
     Buffer pass(Buffer bytes) {
-        if (blocked.isEmpty()) {
-            return bytes;
-        }
-        Buffer in = unfinished.appendBuffer(bytes);
-        Buffer out = Buffer.buffer();
-        int start = 0;
-        while (in.length() - start >= 4) {
-            int end = start + packetLength(in, start);
-            if (end > in.length()) {
-                break;
-            }
-            try {
-                out.appendBuffer(filter(Buffer.buffer(in.getBytes(start, end))));
-            } catch (IndexOutOfBoundsException e) {
-                throw RelayException.malformed("a packet that matches its length fields");
-            }
-            start = end;
-        }
-        unfinished = start == 0 ? in : Buffer.buffer(in.getBytes(start, in.length()));
-        return out;
-    }
-
-    /** A packet is TPKT, or keyboard and mouse input on the fast path. */
-    private static int packetLength(Buffer in, int start) {
-        int first = in.getUnsignedByte(start);
-        int length = in.getUnsignedByte(start + 1);
-        if (first == TPKT_VERSION) {
-            length = in.getUnsignedShort(start + 2);
-        } else if (length >= 0x80) {
-            length = in.getUnsignedShort(start + 1) & 0x7fff;
-        }
-        if (length < 3 || (first != TPKT_VERSION && (first & 3) != 0)) {
-            throw RelayException.malformed("a TPKT or fast-path packet");
-        }
-        return length;
+        return blocked.isEmpty() ? bytes : splitter.rewrite(bytes, this::filter);
     }
 
     private Buffer filter(Buffer packet) {
-        if (packet.getByte(0) != TPKT_VERSION) {
+        if (!PacketSplitter.isTpkt(packet)) {
             return packet;
         }
         if (packet.getUnsignedShort(4) != X224_DATA) {
             throw RelayException.malformed("X.224 data");
         }
         boolean isVirtualChannel =
-                packet.getUnsignedByte(MCS) >> 2 == SEND_DATA_REQUEST && packet.getUnsignedShort(CHANNEL) != IO_CHANNEL;
+                packet.getUnsignedByte(PacketEdits.MCS) >> 2 == SEND_DATA_REQUEST && !PacketEdits.isOnIoChannel(packet);
         return isVirtualChannel ? chunk(packet) : packet;
     }
 
     private Buffer chunk(Buffer packet) {
-        int channel = packet.getUnsignedShort(CHANNEL);
+        int channel = packet.getUnsignedShort(PacketEdits.CHANNEL);
         int header = PacketEdits.payload(packet);
         int flags = packet.getIntLE(header + 4);
         boolean isFirst = (flags & FIRST_CHUNK) != 0;
         boolean hasType = isFirst && packet.length() >= header + CHUNK_HEADER + CLIPBOARD_HEADER;
         int type = hasType ? packet.getUnsignedShortLE(header + CHUNK_HEADER) : NONE;
-        boolean confirmsSound = (type == WAVE_CONFIRM || type == TRAINING_CONFIRM)
+        boolean isWhole = hasType
                 && (flags & LAST_CHUNK) != 0
-                && packet.getIntLE(header) == CLIPBOARD_HEADER
-                && packet.length() == header + CHUNK_HEADER + CLIPBOARD_HEADER;
-        boolean passes =
-                (flags & COMPRESSION) == 0 && (isFirst ? confirmsSound || allows(type) : channel == openChannel);
+                && packet.getIntLE(header) == packet.length() - header - CHUNK_HEADER;
+        boolean isAllowed =
+                allows(type) || (isWhole && isForSoundOrPrinter(packet.slice(header + CHUNK_HEADER, packet.length())));
+        boolean passes = (flags & COMPRESSION) == 0 && (isFirst ? isAllowed : channel == openChannel);
         // A message of another channel may come between the chunks of a long one.
         if ((passes && (flags & LAST_CHUNK) == 0) || channel == openChannel) {
             openChannel = passes && (flags & LAST_CHUNK) == 0 ? channel : NONE;
@@ -133,6 +95,13 @@ final class TransferFilter {
             return noFormats(packet);
         }
         return passes ? packet : Buffer.buffer();
+    }
+
+    private boolean isForSoundOrPrinter(Buffer message) {
+        int type = message.getUnsignedShortLE(0);
+        return type == WAVE_CONFIRM || type == TRAINING_CONFIRM
+                ? message.length() == CLIPBOARD_HEADER
+                : PrinterMessages.allows(message, allows(FILE_REQUEST));
     }
 
     private boolean allows(int type) {

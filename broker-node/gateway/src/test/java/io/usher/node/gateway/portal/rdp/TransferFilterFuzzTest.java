@@ -24,6 +24,7 @@ class TransferFilterFuzzTest extends FuzzTarget {
                 .mapToObj(type -> TransferFilterTest.chunk(1004, 1, type, "begin")
                         .appendBytes(new byte[] {4, 4, 0, 30})
                         .appendBuffer(TransferFilterTest.chunk(1004, 2, type, "end"))
+                        .appendBuffer(TransferFilterTest.deviceList(3, 4))
                         .getBytes())
                 .toList();
     }

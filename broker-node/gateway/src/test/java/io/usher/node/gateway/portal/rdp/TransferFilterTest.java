@@ -18,8 +18,13 @@ class TransferFilterTest {
     private static final Buffer KEY_PRESS = Buffer.buffer(new byte[] {4, 4, 0, 30});
 
     static Buffer chunk(int channel, int flags, int type, String data) {
-        Buffer message =
-                Buffer.buffer().appendIntLE(type).appendIntLE(data.length()).appendString(data);
+        return chunk(
+                channel,
+                flags,
+                Buffer.buffer().appendIntLE(type).appendIntLE(data.length()).appendString(data));
+    }
+
+    private static Buffer chunk(int channel, int flags, Buffer message) {
         Buffer packet = Buffer.buffer(new byte[] {3, 0, 0, 0, 2, (byte) 0xf0, (byte) 0x80, 0x64, 0, 1})
                 .appendUnsignedShort(channel)
                 .appendByte((byte) 0x70)
@@ -28,6 +33,12 @@ class TransferFilterTest {
                 .appendIntLE(flags)
                 .appendBuffer(message);
         return packet.setUnsignedShort(2, packet.length());
+    }
+
+    static Buffer deviceList(int flags, int... types) {
+        Buffer list = Buffer.buffer("rDAD").appendIntLE(types.length);
+        IntStream.of(types).forEach(type -> list.appendIntLE(type).appendBytes(new byte[16]));
+        return chunk(1006, flags, list);
     }
 
     private static boolean passes(TransferFilter filter, Buffer packet) {
@@ -57,6 +68,24 @@ class TransferFilterTest {
         assertThat(passes(open, chunk(1004, FIRST, 9, "a"))).isTrue();
         assertThat(passes(open, chunk(1005, WHOLE, 5, ""))).isTrue();
         assertThat(passes(open, chunk(1004, LAST, 0, "b"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLIPBOARD_TO_HOST, true", "FILES_TO_HOST, true", "CLIPBOARD_FROM_HOST, false", "FILES_FROM_HOST, false"
+    })
+    void aPrinterPassesIfDownloadsDoAndADriveNever(String blocked, boolean mayPrint) {
+        TransferFilter filter = new TransferFilter(Set.of(Transfer.valueOf("TRANSFER_" + blocked)));
+        int printer = 4;
+        int drive = 8;
+        Buffer completion = Buffer.buffer("rDCI").appendBytes(new byte[17]);
+
+        assertThat(passes(filter, deviceList(WHOLE, printer))).isEqualTo(mayPrint);
+        assertThat(passes(filter, chunk(1006, WHOLE, completion))).isEqualTo(mayPrint);
+        assertThat(passes(filter, deviceList(WHOLE, drive))).isFalse();
+        assertThat(passes(filter, deviceList(WHOLE, printer, drive))).isFalse();
+        assertThat(passes(filter, deviceList(FIRST, printer))).isFalse();
+        assertThat(passes(filter, chunk(1006, WHOLE, completion.appendString("content"))))
+                .isFalse();
     }
 
     @ParameterizedTest
