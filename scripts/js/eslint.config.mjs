@@ -1,5 +1,6 @@
 // The rules of scripts/check-js. Patterns are relative to the root of the repository.
 import js from "@eslint/js";
+import typescript from "@typescript-eslint/parser";
 import globals from "globals";
 
 export default [
@@ -17,6 +18,12 @@ export default [
       "max-lines-per-function": ["error", 40],
       "max-params": ["error", 5]
     }
+  },
+  {
+    // AssemblyScript, whose compiler checks names and types.
+    files: ["**/*.ts"],
+    languageOptions: { parser: typescript },
+    rules: { "no-undef": "off" }
   },
   {
     // Tests run in Node, but pass functions to the browser, so they see the globals of both.

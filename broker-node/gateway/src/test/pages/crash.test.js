@@ -22,7 +22,7 @@ async function load(storage = new Map(), href = "shadow.html?session=1") {
       removeItem: (key) => storage.delete(key)
     }
   });
-  return { ...page, ...await import(`./crash.js?${loads++}`) };
+  return { ...page, ...await import(`./ironrdp/crash.js?${loads++}`) };
 }
 
 async function restart(storage) {

@@ -14,18 +14,15 @@ public final class NodeScript {
 
     private NodeScript() {}
 
-    /** Copies a test and the scripts in {@code sources} into a folder, and runs it there; skips without Node. */
+    /** Copies the scripts in {@code sources} and beside a test into a folder, and runs it; skips without Node. */
     public static void runBeside(Path sources, Path test, Path folder) throws IOException, InterruptedException {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(":"))
                         .anyMatch(place -> Files.isExecutable(Path.of(place, "node"))),
                 "tests of scripts need Node");
-        try (var scripts = Files.newDirectoryStream(sources, "*.js")) {
-            for (Path script : scripts) {
-                Files.copy(script, folder.resolve(script.getFileName()));
-            }
-        }
-        Path copy = Files.copy(test, folder.resolve(test.getFileName()));
+        copyScripts(sources, folder);
+        copyScripts(test.getParent(), folder);
+        Path copy = folder.resolve(test.getFileName());
         // Without it Node takes the scripts for something else than modules.
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
         Path output = folder.resolve("output.txt");
@@ -38,5 +35,15 @@ public final class NodeScript {
 
         assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).as(Files.readString(output)).isZero();
+    }
+
+    private static void copyScripts(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.find(from, 2, (file, kind) -> file.toString().matches(".*\\.(js|wasm)"))) {
+            for (Path file : files.toList()) {
+                Path copy = to.resolve(from.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
     }
 }

@@ -1,7 +1,7 @@
 // The page of one desktop or application: gets a seat, connects, and comes back until there is a reason to stop.
 import { Refusal } from "./api.js";
 import { keepDesktopClipboard } from "./clipboard.js";
-import { CRASHED, untilCrash } from "./crash.js";
+import { CRASHED, untilCrash } from "./ironrdp/crash.js";
 import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";

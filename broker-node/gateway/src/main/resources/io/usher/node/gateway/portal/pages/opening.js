@@ -1,7 +1,7 @@
 // One click on a tile: what the page asks the brokers for, and what it shows about the result.
 import { Refusal, call, pause } from "./api.js";
 import { setTitle, showMessage } from "./branding.js";
-import { CRASHED, restartClient } from "./crash.js";
+import { CRASHED, restartClient } from "./ironrdp/crash.js";
 import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { IDLE } from "./idle.js";

@@ -1,7 +1,7 @@
 // The help desk's view of a user's session: asks the user, and shows the screen until either of them stops.
 import { Refusal, call } from "./api.js";
 import { setTitle } from "./branding.js";
-import { CRASHED, isRestart, restartClient, untilCrash } from "./crash.js";
+import { CRASHED, isRestart, restartClient, untilCrash } from "./ironrdp/crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { focusNewScreen, showDesktop } from "./screen.js";

@@ -1,13 +1,9 @@
 /*
  * Watches the WebSocket of the RDP client. The gateway sends texts between the binary messages of RDP: an empty one
- * twice a second, a JSON object about the host, and at the end the reason. The client opens its socket itself and
- * knows nothing of these texts or of sound, so its class of sockets hands it one that takes them out.
+ * twice a second, a JSON object about the host, and at the end the reason. The client never sees them.
  */
-import { crashed } from "./crash.js";
-import { HostStream } from "./host-stream.js";
+import { crashed } from "./ironrdp/crash.js";
 import { watchLiveness } from "./liveness.js";
-import { SoundChannel } from "./sound-channel.js";
-import { play } from "./speaker.js";
 
 // Half of the time that the gateway waits for a first message.
 const UNUSED = 5_000;
@@ -18,7 +14,8 @@ const NativeWebSocket = WebSocket;
 let ahead;
 
 function address(keyboard) {
-  return new URL(`api/desktop?keyboard=${keyboard}&describe-host`, location.href.replace(/^http/, "ws")).href;
+  const query = new URLSearchParams({ keyboard, "time-zone": Intl.DateTimeFormat().resolvedOptions().timeZone });
+  return new URL(`api/desktop?${query}&describe-host`, location.href.replace(/^http/, "ws")).href;
 }
 
 // Starts the handshakes of the next socket, which take three round trips and need neither the client nor a seat.
@@ -41,31 +38,7 @@ export function nextSocket(keyboard, onHost, isReplaceable) {
   const opened = new Promise((resolve) =>
     socket.readyState === NativeWebSocket.OPEN ? resolve() : socket.addEventListener("open", resolve));
   const ended = new Promise((resolve) => watch(socket, resolve, onHost, isReplaceable));
-  const clipboardReady = new Promise((resolve) => takeSoundOut(socket, resolve));
-  globalThis.WebSocket = class extends NativeWebSocket {
-    constructor() {
-      return socket;
-    }
-  };
-  return { url: socket.url, opened, ended, clipboardReady, send: (packet) => socket.send(packet) };
-}
-
-function takeSoundOut(socket, onClipboardReady) {
-  let channel;
-  socket.addEventListener("message", (event) => {
-    if (!channel) {
-      // The first message is the gateway's answer, and no RDP.
-      channel = new HostStream(new SoundChannel((packet) => socket.send(packet), play), onClipboardReady);
-    } else if (event.isTrusted) {
-      const { buffer } = channel.filter(new Uint8Array(event.data));
-      if (buffer !== event.data) {
-        event.stopImmediatePropagation();
-        if (buffer.byteLength > 0) {
-          socket.dispatchEvent(new MessageEvent("message", { data: buffer }));
-        }
-      }
-    }
-  });
+  return { socket, opened, ended };
 }
 
 function watch(socket, ended, onHost, isReplaceable) {

@@ -8,7 +8,7 @@ import { watchLiveness } from "./liveness.js";
 // Calls that follow each other within this time share the socket.
 const LINGER = 1_000;
 
-// socket.js replaces the global class.
+// ironrdp/client-socket.js replaces the global class.
 const NativeWebSocket = WebSocket;
 
 /** @type {{ socket: WebSocket, lost: AbortSignal, calls: number } | undefined} */

@@ -1,6 +1,8 @@
 /*
- * Releases the keys and mouse buttons that were down on the host when a connection ended. The RDP client starts each
- * connection with nothing pressed, and drops the release of anything else, so the page writes these packets itself.
+ * Releases the keys and mouse buttons that were down on the host when a connection ended.
+ *
+ * Defect: IronRDP starts each connection with nothing pressed, and drops the release of anything else.
+ * Remove when it passes on every release.
  */
 
 // A release that was sent this long before the end was noticed may not have arrived.

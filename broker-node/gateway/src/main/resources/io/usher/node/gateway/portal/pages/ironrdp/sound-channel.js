@@ -1,20 +1,13 @@
 /*
  * The client's side of RDP's sound channel, rdpsnd (MS-RDPEA), for 16-bit stereo PCM.
  *
- * The RDP client plays no sound, and ends the session when it gets any. It does join the channel if it has a printer,
- * so the page gives it one and takes the channel out of the host's stream. This module can go when IronRDP's web client
- * has a backend for rdpsnd.
+ * Defect: IronRDP plays no sound, and ends the session when it gets any. It does join the channel if it has a printer,
+ * so the page gives it one and takes the channel out of the host's stream.
+ * Remove when its web client has a backend for rdpsnd.
  */
-import { TPKT, bigEndian, join, littleEndian, twoBytes } from "./bytes.js";
+import { join, littleEndian, twoBytes } from "./bytes.js";
+import { channelChunk } from "./packets.js";
 
-/** Where MCS begins, behind TPKT and X.224. */
-const MCS = 7;
-const ATTACH_USER_CONFIRM = 0x2e;
-const SEND_DATA_REQUEST = 0x64;
-const SEND_DATA_INDICATION = 0x68;
-const IO_CHANNEL = 1003;
-
-const CHUNK_HEADER = 8;
 const FIRST_CHUNK = 1;
 const LAST_CHUNK = 2;
 /** A message has its length in 16 bits. */
@@ -30,25 +23,10 @@ const PCM = 1;
 /** The last version in which every block of samples follows a Wave Info. */
 const VERSION = 5;
 
-/**
- * Returns the chunk of a virtual channel that a TPKT packet of the host carries, if any.
- * @param {Uint8Array} packet
- */
-export function channelChunk(packet) {
-  const channel = bigEndian(packet, MCS + 3);
-  if (packet[MCS] !== SEND_DATA_INDICATION || channel === IO_CHANNEL) {
-    return undefined;
-  }
-  const chunk = packet.subarray(packet[MCS + 6] & 0x80 ? MCS + 8 : MCS + 7);
-  return { channel, flags: chunk[4], data: chunk.subarray(CHUNK_HEADER) };
-}
-
 /** The channel of one connection. */
 export class SoundChannel {
-  #send;
+  #writer;
   #play;
-  /** @type {number[]} */
-  #user = [];
   #channel = 0;
   #message = new Uint8Array();
   #sampleRate = 0;
@@ -56,11 +34,11 @@ export class SoundChannel {
   #waveInfo;
 
   /**
-   * @param {(packet: Uint8Array<ArrayBuffer>) => void} send to the host
+   * @param {import("./packets.js").ChannelWriter} writer
    * @param {(samples: Int16Array, sampleRate: number) => void} play gets left and right samples in turn
    */
-  constructor(send, play) {
-    this.#send = send;
+  constructor(writer, play) {
+    this.#writer = writer;
     this.#play = play;
   }
 
@@ -69,9 +47,6 @@ export class SoundChannel {
    * @param {Uint8Array} packet
    */
   take(packet) {
-    if (packet[MCS] === ATTACH_USER_CONFIRM) {
-      this.#user = [...packet.subarray(MCS + 2, MCS + 4)];
-    }
     const chunk = channelChunk(packet);
     if (!chunk) {
       return false;
@@ -130,8 +105,6 @@ export class SoundChannel {
   #answer(type, body) {
     const message = [type, 0, ...twoBytes(body.length), ...body];
     const chunk = [...twoBytes(message.length), 0, 0, FIRST_CHUNK | LAST_CHUNK, 0, 0, 0, ...message];
-    const data = [SEND_DATA_REQUEST, ...this.#user, ...twoBytes(this.#channel).reverse(), 0x70,
-      ...twoBytes(0x8000 | chunk.length).reverse(), ...chunk];
-    this.#send(Uint8Array.of(TPKT, 0, ...twoBytes(MCS + data.length).reverse(), 2, 0xf0, 0x80, ...data));
+    this.#writer.write(this.#channel, chunk);
   }
 }

@@ -1,9 +1,11 @@
 /*
- * Notices a crash of the RDP client, and restarts it. After a panic IronRDP 0.7.0 settles none of its promises and
- * leaves its socket open, so the picture would just freeze. Its WebAssembly can be instantiated only once in a page,
- * so a restart is a reload.
+ * Notices a crash of the RDP client, and restarts it. Its WebAssembly can be instantiated only once in a page, so a
+ * restart is a reload.
+ *
+ * Defect: after a panic IronRDP settles none of its promises and leaves its socket open, so the picture just freezes.
+ * Remove when a panic ends the session with an error, and the client can be used again.
  */
-import { call } from "./api.js";
+import { call } from "../api.js";
 
 /** The reason with which a connection ends. */
 export const CRASHED = "client_crashed";

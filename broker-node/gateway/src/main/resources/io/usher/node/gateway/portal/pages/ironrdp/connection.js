@@ -1,0 +1,139 @@
+// Runs one connection after the other in the RDP client's element.
+import { pause } from "../api.js";
+import { awaitPicture } from "../first-picture.js";
+import { nextSocket } from "../socket.js";
+import { play } from "../speaker.js";
+import { provideSocket } from "./client-socket.js";
+import { client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
+import { HostStream } from "./host-stream.js";
+import { ironRdp } from "./library.js";
+
+/** @typedef {import("./library.js").Session} Session */
+/** @typedef {import("./library.js").Size} Size */
+/**
+ * Also has the fields with which the gateway describes the host.
+ * @typedef {object} Connection
+ * @property {HTMLCanvasElement} canvas
+ * @property {import("../files.js").Provider} files
+ * @property {Promise<void>} painted
+ * @property {Promise<void>} clipboardReady
+ * @property {AbortSignal} ended
+ */
+/**
+ * @typedef {object} Request
+ * @property {string} launch
+ * @property {number} keyboard
+ * @property {Size} size
+ * @property {(connection: Connection) => void} onConnected
+ * @property {Promise<string>} interruption
+ * @property {() => boolean} [isReplaceable] see watchLiveness
+ */
+
+/** @type {object | undefined} the configuration of the connection that is on the screen */
+let shown;
+/** @type {Session | undefined} */
+let session;
+
+/*
+ * Defect: the element passes its session only to the provider of file transfers.
+ * Remove when "connect" returns it.
+ */
+class Files extends ironRdp.RdpFileTransferProvider {
+  /** @param {Session} connected */
+  setSession(connected) {
+    super.setSession(connected);
+    session = connected;
+  }
+}
+
+/** @param {string} text */
+export async function setClipboard(text) {
+  const data = new ironRdp.Backend.ClipboardData();
+  data.addText("text/plain", text);
+  await session?.onClipboardPaste(data);
+}
+
+/**
+ * Shows a desktop until its connection ends, or until "interruption" resolves.
+ * @param {Request} request
+ * @returns {Promise<string>} the reason
+ */
+export async function showDesktop({ launch, keyboard, size, onConnected, interruption, isReplaceable = () => false }) {
+  await clipboardSetUp;
+  const end = new AbortController();
+  const canvas = /** @type {HTMLCanvasElement} */ (view.shadowRoot?.querySelector("canvas"));
+  const connection = { files: client.enableFileTransfer(new Files()), canvas, ended: end.signal };
+  const onHost = (/** @type {object} */ host) => Object.assign(connection, host);
+  const { socket, opened, ended } = nextSocket(keyboard, onHost, isReplaceable);
+  /** @param {Uint8Array<ArrayBuffer>} packet */
+  const send = (packet) => socket.readyState === socket.OPEN && socket.send(packet);
+  let onClipboardReady = () => {};
+  /** @type {Promise<void>} */
+  const clipboardReady = new Promise((resolve) => onClipboardReady = resolve);
+  const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder });
+  const malformed = provideSocket(socket, stream, end.signal);
+  const config = configure(socket.url, launch, size);
+  // The client would find out by polling that its socket is open.
+  const running = opened.then(() => run(config, () => {
+    const painted = awaitPicture(canvas, end.signal);
+    // xrdp discards input until it has reached the desktop.
+    painted.then(() => end.signal.aborted || heldInput.takeReleases().forEach(send));
+    onConnected({ ...connection, painted, clipboardReady });
+  }));
+  const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
+  // Before the shutdown, which would make an interrupted transfer look like a failed one.
+  end.abort();
+  heldInput.connectionEnded();
+  shutDown(config);
+  return reason;
+}
+
+/**
+ * The gateway puts in name and password, and chooses the host.
+ * @type {(url: string, launch: string, size: Size) => object}
+ */
+function configure(url, launch, size) {
+  return client.configBuilder()
+    .withUsername("user").withPassword("none").withDestination("host")
+    .withProxyAddress(url).withAuthToken(launch).withDesktopSize(size)
+    .withExtension(ironRdp.enableCredssp(false)).withExtension(ironRdp.outboundMessageSizeLimit(32_768))
+    // For sound: see sound-channel.js.
+    .withExtension(ironRdp.printJobStreamCallbacks({ onJobData() {}, onJobComplete() {} }))
+    .build();
+}
+
+/** @type {(config: object, onConnected: () => void) => Promise<string>} */
+async function run(config, onConnected) {
+  const connected = await client.connect(config);
+  shown = config;
+  client.setVisibility(true);
+  onConnected();
+  await connected.run().finally(() => {
+    shown = shown === config ? undefined : shown;
+    // Defect: the element hides the screen at the end of each connection, also of one that a later one has replaced.
+    // Remove when it does so only for the latest.
+    client.setVisibility(true);
+  });
+  return "host_closed";
+}
+
+/** @param {unknown} error */
+async function protocolError(error) {
+  console.warn("RDP:", /** @type {{ backtrace?(): string }} */ (error).backtrace?.() ?? error);
+  // If the socket has ended, its reason comes first.
+  await pause(1_000);
+  return "protocol";
+}
+
+/** @param {object} config */
+function shutDown(config) {
+  if (session) {
+    // Defect: the element goes on passing input to a session that has ended, which throws.
+    // Remove when it forgets such a session.
+    session.applyInputs = session.releaseAllInputs = session.synchronizeLockKeys = () => {};
+  }
+  if (shown === config) {
+    shown = undefined;
+    client.shutdown();
+  }
+}

@@ -1,0 +1,76 @@
+// The RDP client's element, of which a page has one.
+import { pause } from "../api.js";
+import { required } from "../elements.js";
+import { HeldInput } from "./held-input.js";
+import { ironRdp } from "./library.js";
+import { loadDecoder } from "./remotefx.js";
+
+// Enough for a browser without a permission for the clipboard, in which the element tries to read it instead.
+const CLIPBOARD_SET_UP = 300;
+
+export const heldInput = new HeldInput();
+const loaded = Promise.all([loadDecoder(), ironRdp.init("WARN")]);
+export const view = document.createElement("iron-remote-desktop");
+// Reading the clipboard without permission would make the browser ask a question that nothing explains.
+export const followsClipboard = await clipboardPermission() === "granted";
+export const client = await createClient();
+export const clipboardSetUp = awaitClipboardSetUp();
+export const [decoder] = await loaded;
+
+function clipboardPermission() {
+  const name = /** @type {PermissionName} */ ("clipboard-read");
+  return navigator.permissions?.query({ name }).then(({ state }) => state, () => undefined);
+}
+
+/*
+ * Defect: after it has said that it is ready, the element asks for the clipboard's permission, and sets the clipboard
+ * up without saying when. A connection that starts earlier has no clipboard. Browsers answer such questions in order.
+ * Remove when "ready" comes last.
+ */
+async function awaitClipboardSetUp() {
+  await pause(0);
+  await pause(await clipboardPermission() ? 0 : CLIPBOARD_SET_UP);
+}
+
+/** @returns {Promise<import("./library.js").Client>} */
+function createClient() {
+  const { Backend } = ironRdp;
+  view.setAttribute("scale", "fit");
+  view.setAttribute("flexcenter", "true");
+  Object.assign(view, { module: { ...Backend, DeviceEvent: heldInput.observe(Backend.DeviceEvent) } });
+  const ready = new Promise((resolve) => view.addEventListener("ready", (event) => {
+    const created = /** @type {CustomEvent} */ (event).detail.irgUserInteraction;
+    created.setEnableAutoClipboard(followsClipboard);
+    resolve(created);
+  }));
+  required("screen").append(view);
+  return ready;
+}
+
+export function focusScreen() {
+  view.focus();
+}
+
+/** A hidden screen cannot take the focus, and the client shows it only after the task in which it has connected. */
+export function focusNewScreen() {
+  setTimeout(focusScreen);
+}
+
+export function hasFocus() {
+  return document.activeElement === view;
+}
+
+/**
+ * Presses keys together.
+ *
+ * Defect: the element has calls for only a few combinations, and takes other keys only while it has the focus.
+ * Remove when it has a call for any key.
+ * @param {string[]} codes as in KeyboardEvent.code
+ */
+export function press(codes) {
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
+  view.focus();
+  codes.forEach((code) => dispatchEvent(new KeyboardEvent("keydown", { code })));
+  codes.toReversed().forEach((code) => dispatchEvent(new KeyboardEvent("keyup", { code })));
+  focused.focus();
+}

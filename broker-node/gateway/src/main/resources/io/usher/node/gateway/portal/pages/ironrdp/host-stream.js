@@ -1,0 +1,96 @@
+// Shows the host's packets to the workarounds that have to see them before the RDP client does.
+import { TPKT, join, littleEndian } from "./bytes.js";
+import { FrameAcks } from "./frame-acks.js";
+import { BITMAP, Graphics } from "./graphics.js";
+import {
+  ChannelWriter, IO_CHANNEL, PacketSplitter, UpdateAssembler, channelChunk, channelData, updatePackets
+} from "./packets.js";
+import { SoundChannel } from "./sound-channel.js";
+
+/** The clipboard's Monitor Ready PDU (MS-RDPECLIP 2.2.2.2). */
+const MONITOR_READY = [1, 0, 0, 0, 0, 0, 0, 0];
+
+// The share headers: MS-RDPBCGR 2.2.8.1.1.1.
+const DEMAND_ACTIVE = 0x11;
+const DATA = 0x17;
+const SHARE_ID = 6;
+const DATA_TYPE = 14;
+const UPDATE = 2;
+const DATA_HEADER = 18;
+
+/**
+ * @typedef {object} Outputs
+ * @property {(packet: Uint8Array<ArrayBuffer>) => void} send to the host
+ * @property {(samples: Int16Array, sampleRate: number) => void} play
+ * @property {() => void} onClipboardReady
+ * @property {HTMLCanvasElement} canvas
+ * @property {import("./remotefx.js").RemoteFxDecoder} [decoder]
+ */
+
+/** The stream of one connection. */
+export class HostStream {
+  #splitter = new PacketSplitter();
+  #assembler = new UpdateAssembler();
+  #writer;
+  #sound;
+  #acks;
+  #graphics;
+  #onClipboardReady;
+
+  /** @param {Outputs} outputs */
+  constructor({ send, play, onClipboardReady, canvas, decoder }) {
+    this.#writer = new ChannelWriter(send);
+    this.#sound = new SoundChannel(this.#writer, play);
+    this.#acks = new FrameAcks(this.#writer);
+    this.#graphics = new Graphics(canvas, this.#acks, decoder);
+    this.#onClipboardReady = onClipboardReady;
+  }
+
+  /**
+   * Takes the next message of the socket, and returns the bytes for the RDP client.
+   * @param {Uint8Array} bytes may be edited in place
+   * @throws {RangeError} if they are not valid RDP
+   */
+  filter(bytes) {
+    // The client works in microtasks, which all run before the next message.
+    this.#graphics.clientCaughtUp();
+    return join(this.#splitter.split(bytes).flatMap((packet) => packet[0] === TPKT
+      ? this.#onSlowPath(packet)
+      : this.#assembler.assemble(packet).flatMap((update) => this.#onUpdate(update))));
+  }
+
+  /** Leaves the canvas to the next connection. */
+  stopDrawing() {
+    this.#graphics.stop();
+  }
+
+  /** @param {import("./packets.js").Update} update */
+  #onUpdate(update) {
+    return this.#graphics.filter(update).flatMap(updatePackets);
+  }
+
+  /** @param {Uint8Array} packet */
+  #onSlowPath(packet) {
+    this.#writer.observe(packet);
+    const sent = channelData(packet);
+    if (sent?.channel === IO_CHANNEL) {
+      const { data } = sent;
+      if (littleEndian(data, 2) === DEMAND_ACTIVE) {
+        this.#acks.activate(data.slice(SHARE_ID, SHARE_ID + 4));
+      } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === UPDATE && data[DATA_HEADER] === BITMAP) {
+        return this.#onUpdate({ code: BITMAP, data: data.subarray(DATA_HEADER) });
+      }
+    } else if (this.#sound.take(packet)) {
+      return [];
+    } else if (isMonitorReady(packet)) {
+      this.#onClipboardReady();
+    }
+    return [packet];
+  }
+}
+
+/** @param {Uint8Array} packet */
+function isMonitorReady(packet) {
+  const data = channelChunk(packet)?.data;
+  return MONITOR_READY.every((byte, at) => data?.[at] === byte);
+}

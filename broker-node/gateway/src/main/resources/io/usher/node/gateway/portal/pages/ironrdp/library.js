@@ -1,0 +1,45 @@
+// The only module that imports IronRDP, with the types of what the page uses. The build adds the folder "rdp".
+// @ts-expect-error not among the sources
+import * as rdp from "../rdp/iron-remote-desktop-rdp.js";
+// @ts-expect-error not among the sources
+import "../rdp/iron-remote-desktop.js";
+
+/** @typedef {{ width: number, height: number }} Size */
+/** @typedef {{ addText(type: string, text: string): void }} ClipboardData */
+/**
+ * @typedef {Record<"applyInputs" | "releaseAllInputs" | "synchronizeLockKeys", () => void> & {
+ *   onClipboardPaste(data: ClipboardData): Promise<void>
+ * }} Session
+ */
+/**
+ * @typedef {object} ConfigBuilder
+ * @property {(name: string) => ConfigBuilder} withUsername
+ * @property {(password: string) => ConfigBuilder} withPassword
+ * @property {(host: string) => ConfigBuilder} withDestination
+ * @property {(url: string) => ConfigBuilder} withProxyAddress
+ * @property {(token: string) => ConfigBuilder} withAuthToken
+ * @property {(size: Size) => ConfigBuilder} withDesktopSize
+ * @property {(extension: object) => ConfigBuilder} withExtension
+ * @property {() => object} build
+ */
+/**
+ * @typedef {object} Client
+ * @property {() => ConfigBuilder} configBuilder
+ * @property {(config: object) => Promise<{ run(): Promise<unknown> }>} connect
+ * @property {(provider: object) => import("../files.js").Provider} enableFileTransfer
+ * @property {(isOn: boolean) => void} setEnableAutoClipboard
+ * @property {(isVisible: boolean) => void} setVisibility
+ * @property {() => void} shutdown
+ */
+
+/**
+ * @type {{
+ *   Backend: { ClipboardData: new () => ClipboardData, DeviceEvent: Record<string, (...values: number[]) => unknown> },
+ *   RdpFileTransferProvider: new () => { setSession(session: Session): void },
+ *   init(logLevel: string): Promise<void>,
+ *   enableCredssp(isOn: boolean): object,
+ *   outboundMessageSizeLimit(bytes: number): object,
+ *   printJobStreamCallbacks(callbacks: object): object
+ * }}
+ */
+export const ironRdp = rdp;
