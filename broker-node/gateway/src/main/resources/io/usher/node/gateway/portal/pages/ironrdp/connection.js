@@ -1,12 +1,14 @@
 // Runs one connection after the other in the RDP client's element.
 import { pause } from "../api.js";
 import { awaitPicture } from "../first-picture.js";
+import { offerPrintout, refusePrintout } from "../printouts.js";
 import { nextSocket } from "../socket.js";
 import { play } from "../speaker.js";
 import { provideSocket } from "./client-socket.js";
 import { client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
 import { HostStream } from "./host-stream.js";
 import { ironRdp } from "./library.js";
+import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
 
 /** @typedef {import("./library.js").Session} Session */
 /** @typedef {import("./library.js").Size} Size */
@@ -72,7 +74,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   const clipboardReady = new Promise((resolve) => onClipboardReady = resolve);
   const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder });
   const malformed = provideSocket(socket, stream, end.signal);
-  const config = configure(socket.url, launch, size);
+  const config = configure(socket.url, launch, size, end.signal);
   // The client would find out by polling that its socket is open.
   const running = opened.then(() => run(config, () => {
     const painted = awaitPicture(canvas, end.signal);
@@ -90,15 +92,15 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
 
 /**
  * The gateway puts in name and password, and chooses the host.
- * @type {(url: string, launch: string, size: Size) => object}
+ * @type {(url: string, launch: string, size: Size, ended: AbortSignal) => object}
  */
-function configure(url, launch, size) {
+function configure(url, launch, size, ended) {
   return client.configBuilder()
     .withUsername("user").withPassword("none").withDestination("host")
     .withProxyAddress(url).withAuthToken(launch).withDesktopSize(size)
     .withExtension(ironRdp.enableCredssp(false)).withExtension(ironRdp.outboundMessageSizeLimit(32_768))
-    // For sound: see sound-channel.js.
-    .withExtension(ironRdp.printJobStreamCallbacks({ onJobData() {}, onJobComplete() {} }))
+    .withExtension(ironRdp.printerName(PRINTER_NAME)).withExtension(ironRdp.printerDriverName(PRINTER_DRIVER))
+    .withExtension(ironRdp.printJobStreamCallbacks(collectPrintJobs(ended, offerPrintout, refusePrintout)))
     .build();
 }
 

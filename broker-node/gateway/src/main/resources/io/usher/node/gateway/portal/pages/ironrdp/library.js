@@ -39,6 +39,8 @@ import "../rdp/iron-remote-desktop.js";
  *   init(logLevel: string): Promise<void>,
  *   enableCredssp(isOn: boolean): object,
  *   outboundMessageSizeLimit(bytes: number): object,
+ *   printerName(name: string): object,
+ *   printerDriverName(name: string): object,
  *   printJobStreamCallbacks(callbacks: object): object
  * }}
  */
