@@ -87,6 +87,10 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   end.abort();
   heldInput.connectionEnded();
   shutDown(config);
+  if (reason === "protocol") {
+    // Defect: a running session that fails leaves its socket open. Remove when it closes it.
+    socket.close();
+  }
   return reason;
 }
 
