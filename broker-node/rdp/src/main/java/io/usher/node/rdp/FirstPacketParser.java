@@ -1,9 +1,12 @@
 package io.usher.node.rdp;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * Parses the first packet of an RDP connection from unchecked bytes (MS-RDPBCGR 2.2.1.1, MS-RDPEPS 2.2.1). Strict: all
@@ -20,6 +23,9 @@ final class FirstPacketParser {
     private static final int PRECONNECTION_HEADER_BYTES = 16;
     private static final int CORRELATION_BYTES = 36;
     private static final String USER_COOKIE = "Cookie: mstshash=";
+
+    /** Bytes that were not UTF-8, and characters that could disguise a line of the log. */
+    private static final Pattern UNREADABLE = Pattern.compile("[\\x{FFFD}\\p{C}\\p{Zl}\\p{Zp}]");
 
     private FirstPacketParser() {}
 
@@ -110,7 +116,10 @@ final class FirstPacketParser {
         if (!isNegotiation(negotiation)) {
             return invalid(FirstPacketParsing.Fault.NEGOTIATION);
         }
-        Routing routing = routing(new String(bytes, 0, text, StandardCharsets.US_ASCII));
+        Routing routing = routing(new String(bytes, 0, text, StandardCharsets.UTF_8));
+        if (routing instanceof Routing.Token token && !CharMatcher.ascii().matchesAllOf(token.text())) {
+            return invalid(FirstPacketParsing.Fault.ROUTING);
+        }
         return new FirstPacketParsing.Parsed(new FirstPacket(source, routing, negotiation), consumed);
     }
 
@@ -123,7 +132,7 @@ final class FirstPacketParser {
             if (bytes[i] == '\r') {
                 return i > 0 && i + 1 < bytes.length && bytes[i + 1] == '\n' ? i : -1;
             }
-            if (bytes[i] < ' ' || bytes[i] > '~') {
+            if (Byte.toUnsignedInt(bytes[i]) < ' ' || bytes[i] == Ascii.DEL) {
                 return -1;
             }
         }
@@ -155,9 +164,12 @@ final class FirstPacketParser {
         if (text.isEmpty()) {
             return new Routing.None();
         }
-        return text.startsWith(USER_COOKIE)
-                ? new Routing.UserHint(text.substring(USER_COOKIE.length()))
-                : new Routing.Token(text);
+        if (!text.startsWith(USER_COOKIE)) {
+            return new Routing.Token(text);
+        }
+        // The packet does not say which code page a name is in. A tunnel needs no name, so the packet stays valid.
+        String name = text.substring(USER_COOKIE.length());
+        return UNREADABLE.matcher(name).find() ? new Routing.None() : new Routing.UserHint(name);
     }
 
     private static FirstPacketParsing invalid(FirstPacketParsing.Fault fault) {

@@ -31,7 +31,7 @@ sealed interface FirstPacketParsing {
         LENGTH,
         /** An X.224 packet of another kind or class. */
         NOT_A_CONNECTION_REQUEST,
-        /** A token or cookie that is not printable ASCII or not ended by CR LF. */
+        /** A token that is not ASCII, or a token or cookie with control characters or without CR LF at its end. */
         ROUTING,
         /** Something other than one negotiation request after the token. */
         NEGOTIATION,

@@ -3,7 +3,7 @@ package io.usher.node.rdp;
 /** The routing data in a client's first packet, unencrypted and unverified. */
 public sealed interface Routing {
 
-    /** The client sent none. */
+    /** The client sent none, or a user name that is not UTF-8. */
     record None() implements Routing {}
 
     /**

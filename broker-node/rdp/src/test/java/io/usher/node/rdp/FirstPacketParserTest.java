@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.net.ProtocolException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Random;
@@ -21,7 +23,7 @@ class FirstPacketParserTest {
             "1C000000" + "00000000" + "02000000" + "00000000" + "0500" + "62006C006F0062000000";
 
     @ParameterizedTest
-    @ValueSource(strings = {"alice", "verylongusername", "alice@corp.example", "bob smith", "root", ""})
+    @ValueSource(strings = {"alice", "verylongusername", "alice@corp.example", "bob smith", "root", "jürgen", ""})
     void readsTheUserHintOfEveryClientSeen(String user) {
         FirstPacket packet = parsed(request("Cookie: mstshash=" + user, NEGOTIATION));
 
@@ -35,6 +37,16 @@ class FirstPacketParserTest {
             })
     void takesEveryOtherTextAsATokenToTheLetter(String token) {
         assertThat(parsed(request(token, NEGOTIATION)).routing()).isEqualTo(new Routing.Token(token));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jürgen, windows-1252", "вера, windows-1251", "田中, Shift_JIS", "a\u0085b, UTF-8"})
+    void aTunnelReplacesANameThatCannotBeRead(String user, Charset charset) throws ProtocolException {
+        String cookie = ByteBufUtil.hexDump(("Cookie: mstshash=" + user + "\r\n").getBytes(charset));
+        ByteBuf request = packet(cookie + NEGOTIATION);
+
+        assertThat(parsed(request).routing()).isEqualTo(new Routing.None());
+        assertThat(new TicketInsertion().add(request, "ticket")).contains(request("ticket", NEGOTIATION));
     }
 
     @Test
@@ -185,7 +197,7 @@ class FirstPacketParserTest {
     }
 
     private static ByteBuf request(String text, String negotiationHex) {
-        String textHex = ByteBufUtil.hexDump((text + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        String textHex = ByteBufUtil.hexDump((text + "\r\n").getBytes(StandardCharsets.UTF_8));
         return packet(textHex + negotiationHex);
     }
 
