@@ -26,4 +26,6 @@ sealed interface ClientPacket {
     record KeepAlive() implements ClientPacket {}
 
     record CloseChannel() implements ClientPacket {}
+
+    record CloseResponse() implements ClientPacket {}
 }

@@ -12,6 +12,8 @@ final class GatewayPackets {
     /** The result codes of MS-TSGU, for which clients have messages. */
     static final int SUCCESS = 0;
 
+    static final int HOST_CLOSED = 0xA0;
+    static final int CONNECTION_ABORTED = 0x4D4;
     static final int INTERNAL_ERROR = 0x800759D8;
     static final int HOST_UNREACHABLE = 0x800759DD;
     static final int CAPABILITY_MISMATCH = 0x800759E9;
@@ -21,7 +23,6 @@ final class GatewayPackets {
     private static final int TUNNEL_RESPONSE = 5;
     private static final int AUTHORIZE_RESPONSE = 7;
     private static final int CHANNEL_RESPONSE = 9;
-    private static final int CLOSE_RESPONSE = 17;
 
     /** Values of "fields present", which is followed by two reserved bytes. */
     private static final int FIRST_FIELD = 1;
@@ -76,8 +77,12 @@ final class GatewayPackets {
         return finish(start(PacketParser.KEEP_ALIVE));
     }
 
+    static ByteBuf closeChannel(int reason) {
+        return finish(start(PacketParser.CLOSE_CHANNEL).writeIntLE(reason));
+    }
+
     static ByteBuf closeResponse() {
-        return finish(start(CLOSE_RESPONSE).writeIntLE(SUCCESS));
+        return finish(start(PacketParser.CLOSE_RESPONSE).writeIntLE(SUCCESS));
     }
 
     /** Takes as many of the bytes as fit into a packet. */

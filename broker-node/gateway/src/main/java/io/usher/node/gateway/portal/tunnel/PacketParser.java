@@ -19,6 +19,8 @@ final class PacketParser {
 
     static final int DATA = 10;
     static final int KEEP_ALIVE = 13;
+    static final int CLOSE_CHANNEL = 16;
+    static final int CLOSE_RESPONSE = 17;
     /** The flag of token authentication (PAA) in a handshake. */
     static final int TOKEN_AUTHENTICATION = 2;
 
@@ -26,7 +28,6 @@ final class PacketParser {
     private static final int CREATE_TUNNEL = 4;
     private static final int AUTHORIZE = 6;
     private static final int CREATE_CHANNEL = 8;
-    private static final int CLOSE_CHANNEL = 16;
     private static final int TOKEN_PRESENT = 1;
 
     /** On the heap, so that it needs no release. */
@@ -58,7 +59,7 @@ final class PacketParser {
     private static int limit(int type) throws ProtocolException {
         return switch (type) {
             case DATA -> MAX_DATA_PACKET_BYTES;
-            case HANDSHAKE, CREATE_TUNNEL, AUTHORIZE, CREATE_CHANNEL, KEEP_ALIVE, CLOSE_CHANNEL ->
+            case HANDSHAKE, CREATE_TUNNEL, AUTHORIZE, CREATE_CHANNEL, KEEP_ALIVE, CLOSE_CHANNEL, CLOSE_RESPONSE ->
                 MAX_CONTROL_PACKET_BYTES;
             default -> throw new ProtocolException("expected a client's packet, found the type " + type);
         };
@@ -73,6 +74,7 @@ final class PacketParser {
             case DATA -> new ClientPacket.Data(counted(body));
             case KEEP_ALIVE -> new ClientPacket.KeepAlive();
             case CLOSE_CHANNEL -> new ClientPacket.CloseChannel();
+            case CLOSE_RESPONSE -> new ClientPacket.CloseResponse();
             default -> throw new IllegalArgumentException("type " + type);
         };
     }

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 final class Tunnel {
     private static final Logger LOG = LoggerFactory.getLogger(Tunnel.class);
 
+    private static final int CLOSE_RESPONSE_SECONDS = 2;
+
     /** What the tunnel waits for. */
     private enum State {
         HANDSHAKE,
@@ -37,6 +39,7 @@ final class Tunnel {
         HOST,
         FIRST_RDP_PACKET,
         DATA,
+        CLOSE_RESPONSE,
         CLOSED
     }
 
@@ -149,8 +152,10 @@ final class Tunnel {
         } else if (packet instanceof ClientPacket.CloseChannel) {
             client.send(GatewayPackets.closeResponse());
             close();
-        } else if (!(packet instanceof ClientPacket.KeepAlive)) {
-            // Keep-alives get no answer, since FreeRDP answers each of them.
+        } else if (packet instanceof ClientPacket.CloseResponse && state == State.CLOSE_RESPONSE) {
+            close();
+        } else if (!(packet instanceof ClientPacket.KeepAlive) && state != State.CLOSE_RESPONSE) {
+            // Keep-alives get no answer, since FreeRDP answers each of them. Data may cross the gateway's close packet.
             throw new ProtocolException(
                     "expected " + state + ", found " + packet.getClass().getSimpleName());
         }
@@ -200,7 +205,7 @@ final class Tunnel {
     }
 
     private void connected(HostLink link) {
-        if (state == State.CLOSED) {
+        if (isEnding()) {
             link.close();
             return;
         }
@@ -220,13 +225,13 @@ final class Tunnel {
         if (state == State.DATA && !hasHostAnswered) {
             host = Optional.empty();
             failOver(new IOException("closed without a response"));
-        } else {
-            close();
+        } else if (!isEnding()) {
+            closeChannel(GatewayPackets.HOST_CLOSED);
         }
     }
 
     private void failOver(Throwable cause) {
-        if (state == State.CLOSED) {
+        if (isEnding()) {
             return;
         }
         var unused = target.orElseThrow()
@@ -235,7 +240,7 @@ final class Tunnel {
                 .whenComplete((next, refusal) -> execute(() -> {
                     if (refusal != null || next.isEmpty()) {
                         giveUp(Objects.requireNonNullElse(refusal, cause));
-                    } else if (state != State.CLOSED) {
+                    } else if (!isEnding()) {
                         target = next;
                         connect();
                     }
@@ -279,7 +284,7 @@ final class Tunnel {
     void fromHost(ByteBuf bytes) {
         hasHostAnswered = true;
         registry.metrics().toClient().inc(bytes.readableBytes());
-        while (bytes.isReadable() && state != State.CLOSED) {
+        while (bytes.isReadable() && !isEnding()) {
             client.write(GatewayPackets.data(client.outbound().alloc(), bytes));
         }
         client.flush();
@@ -290,10 +295,37 @@ final class Tunnel {
     }
 
     private void fail(TunnelFailure failure, String detail) {
-        if (state != State.CLOSED) {
+        boolean isFirst = !isEnding();
+        if (isFirst) {
             registry.failed(client.address(), failure, detail);
-            close();
         }
+        if (failure == TunnelFailure.PROTOCOL) {
+            // A response could not be parsed.
+            close();
+        } else if (isFirst) {
+            closeChannel(
+                    failure == TunnelFailure.HOST_UNREACHABLE
+                            ? GatewayPackets.HOST_CLOSED
+                            : GatewayPackets.CONNECTION_ABORTED);
+        }
+    }
+
+    private boolean isEnding() {
+        return state == State.CLOSE_RESPONSE || state == State.CLOSED;
+    }
+
+    /** Closes the channel, if there is one, and then the tunnel (MS-TSGU 3.3.5.5). No more RDP passes meanwhile. */
+    private void closeChannel(int reason) {
+        if (state != State.FIRST_RDP_PACKET && state != State.DATA) {
+            close();
+            return;
+        }
+        state = State.CLOSE_RESPONSE;
+        host.ifPresent(HostLink::close);
+        host = Optional.empty();
+        timers.add(client.eventLoop().schedule(this::close, CLOSE_RESPONSE_SECONDS, TimeUnit.SECONDS));
+        client.send(GatewayPackets.closeChannel(reason));
+        client.read();
     }
 
     /** Closes both sides, each after it has got what is on its way. */

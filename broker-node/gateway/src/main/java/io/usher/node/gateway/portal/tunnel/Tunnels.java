@@ -28,6 +28,9 @@ public final class Tunnels {
     public static final HttpMethod IN = HttpMethod.valueOf("RDG_IN_DATA");
 
     private static final String CONNECTION_ID = "rdg-connection-id";
+    /** For clients whose WebSocket library cannot add headers (MS-TSGU 2.2.3.3). */
+    private static final String CONNECTION_ID_PARAMETER = "ConId";
+
     private static final String WEBSOCKET_KEY = "sec-websocket-key";
     /** Microsoft's client for iOS asks for it. */
     private static final String SUBPROTOCOL = "binary";
@@ -56,11 +59,11 @@ public final class Tunnels {
 
     /** Serves a request with one of the two methods. Call it as soon as the request's head has been read. */
     public void accept(HttpServerRequest request, InetAddress client) {
-        String id = request.getHeader(CONNECTION_ID);
+        String id = connectionId(request);
         boolean isWebSocket = request.headers().contains("upgrade", "websocket", true)
                 && request.headers().contains(WEBSOCKET_KEY);
-        if (id == null) {
-            refuse(request, client, TunnelFailure.PROTOCOL, "expected the header RDG-Connection-Id");
+        if (id.isEmpty()) {
+            refuse(request, client, TunnelFailure.PROTOCOL, "expected the header RDG-Connection-Id, or ?ConId=");
         } else if (request.method().equals(IN)) {
             join(request, new Pairing(client, id));
         } else if (!registry.enterPending(client)) {
@@ -69,6 +72,16 @@ public final class Tunnels {
             upgrade(request, client);
         } else {
             respondEndlessly(request, new Pairing(client, id));
+        }
+    }
+
+    /** Empty if the request has none, or has a malformed query. */
+    private static String connectionId(HttpServerRequest request) {
+        String header = request.getHeader(CONNECTION_ID);
+        try {
+            return header == null ? request.getParam(CONNECTION_ID_PARAMETER, "") : header;
+        } catch (IllegalArgumentException e) {
+            return "";
         }
     }
 

@@ -156,9 +156,10 @@ public final class TunnelClient implements Closeable {
         send(ClientBytes.data(FirstPacket.offeringTls("Cookie: mstshash=alice")));
     }
 
-    /** Waits for the next packet, and returns false if the gateway has closed the tunnel instead. */
+    /** Waits for the next packet, and returns false if the gateway has closed the channel or tunnel instead. */
     public boolean skipPacket() throws IOException {
-        return next().isPresent();
+        return next().filter(packet -> packet.type() != PacketParser.CLOSE_CHANNEL)
+                .isPresent();
     }
 
     @Override

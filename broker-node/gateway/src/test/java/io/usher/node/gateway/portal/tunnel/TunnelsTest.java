@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TunnelsTest {
@@ -33,6 +34,10 @@ class TunnelsTest {
     private static final Duration SHORT = Duration.ofMillis(200);
     /** More than the kernel's buffers hold. */
     private static final long BUFFERED_BYTES = 24 << 20;
+
+    /** PKT_TYPE_CLOSE_CHANNEL with ERROR_BAD_ARGUMENTS (MS-TSGU 2.2.10.23, 2.2.6). */
+    private static final TunnelClient.Packet HOST_CLOSED =
+            new TunnelClient.Packet(0x10, Buffer.buffer().appendIntLE(0xA0));
 
     private final long seed = Long.getLong("usher.test.seed", new Random().nextLong());
     private final Random random = new Random(seed);
@@ -80,8 +85,8 @@ class TunnelsTest {
             host.getOutputStream().write(largest);
             host.close();
             Buffer arrived = Buffer.buffer();
-            for (var packet = client.next(); packet.isPresent(); packet = client.next()) {
-                Buffer body = packet.get().body();
+            while (arrived.length() < largest.length) {
+                Buffer body = client.next().orElseThrow().body();
                 assertThat(body.getUnsignedShortLE(0))
                         .isEqualTo(body.length() - 2)
                         .isLessThanOrEqualTo(4086);
@@ -89,6 +94,13 @@ class TunnelsTest {
             }
             assertThat(arrived.getBytes()).isEqualTo(largest);
             assertThat(gateway.metric("tunnel_bytes", "to_client")).isEqualTo(largest.length);
+            assertThat(client.next()).contains(HOST_CLOSED);
+            client.send(ClientBytes.data(new byte[1])
+                    .appendIntLE(0x11)
+                    .appendIntLE(12)
+                    .appendIntLE(0));
+            assertThat(client.next()).isEmpty();
+            assertThat(gateway.metric("tunnel_failures")).isZero();
             awaitNoTunnel(gateway);
         }
     }
@@ -176,6 +188,36 @@ class TunnelsTest {
             assertThat(gateway.keep(gateway.host.accept()).getInputStream()).isEmpty();
             assertThat(gateway.metric("tunnel_failures", "protocol")).isEqualTo(4);
             awaitNoTunnel(gateway);
+        }
+    }
+
+    @Test
+    void endsATunnelWhoseClientDoesNotAnswerTheClosePacket() throws Exception {
+        try (TunnelFixture gateway = gateway()) {
+            TunnelClient client = gateway.open(Transport.WEBSOCKET);
+            assertThat(client.present("good")).isZero();
+            assertThat(client.openChannel("desk.example", 3389)).isZero();
+
+            gateway.host.accept().close();
+
+            assertThat(client.next()).contains(HOST_CLOSED);
+            assertThat(client.next()).isEmpty();
+            awaitNoTunnel(gateway);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ConId=%7B5c0e1f2a-77d1-4b0c-9a43-0d6f1b8e2c11%7D&AuthS=PAA, 101", "AuthS=PAA, 400", "ConId=%zz, 400"})
+    void takesTheConnectionIdFromTheQuery(String query, int status) throws Exception {
+        try (TunnelFixture gateway = gateway()) {
+            Socket socket = gateway.keep(gateway.from("127.0.0.1").connect());
+            String head = "RDG_OUT_DATA /remoteDesktopGateway/?" + query + " HTTP/1.1\r\nHost: desk.example\r\n";
+
+            socket.getOutputStream().write((head + TunnelClient.UPGRADE + "\r\n").getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 " + status);
         }
     }
 
