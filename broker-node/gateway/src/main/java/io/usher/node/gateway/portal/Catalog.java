@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import com.google.common.collect.ImmutableList;
 import io.usher.client.SiteClient;
+import io.usher.node.files.RemoteApp;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.ListSessionsRequest;
@@ -105,10 +106,19 @@ final class Catalog {
         if (resource.getBlockedTransfersCount() > 0) {
             tile.put("browserOnly", true);
         }
+        if (isRemoteApp(resource)) {
+            tile.put("fileOnly", true);
+        }
         running.ifPresent(session -> tile.put("session", session.getName()));
         return resource.getState() == Resource.State.STATE_MAINTENANCE
                 ? tile.put("maintenance", resource.getMaintenanceMessage())
                 : tile;
+    }
+
+    /** A resource that blocks transfers has no .rdp file, so its program stays the alternate shell of a tab. */
+    static boolean isRemoteApp(UserResource resource) {
+        return resource.getBlockedTransfersCount() == 0
+                && RemoteApp.of(resource.getCommandLine()).isPresent();
     }
 
     static String name(UserResource resource) {

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Durations;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
+import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AnswerFormat;
@@ -62,6 +63,7 @@ final class LaunchRoutes {
 
     private Future<JsonObject> launch(Exchange exchange, Visitor visitor) {
         return catalog.resource(exchange, visitor, exchange.text("resource"))
+                .map(LaunchRoutes::requireForTab)
                 .compose(resource -> assign(
                                 exchange,
                                 visitor,
@@ -72,6 +74,14 @@ final class LaunchRoutes {
                                 : queued(visitor, answer.getQueueEntry(), LaunchTerms.of(resource)))
                         .map(answer ->
                                 answer.put("name", Catalog.name(resource)).put("kind", Catalog.kind(resource))));
+    }
+
+    /** A bookmark leads here even for a RemoteApp. The page then offers the file. */
+    private static UserResource requireForTab(UserResource resource) {
+        if (Catalog.isRemoteApp(resource)) {
+            throw new PortalException(409, "host_needs_client", "a tab cannot show a RemoteApp; use its .rdp file");
+        }
+        return resource;
     }
 
     /** A session that exists has its seat, and the brokers refuse a wait for it. */

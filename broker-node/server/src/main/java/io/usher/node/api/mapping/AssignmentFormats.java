@@ -7,6 +7,7 @@ import io.usher.core.model.security.UserName;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.files.RdpFile;
+import io.usher.node.files.RemoteApp;
 import io.usher.node.ticket.TicketCodec;
 import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionRequest;

@@ -4,6 +4,7 @@ import { refreshBranding, setTitle, showMessage } from "./branding.js";
 import { byId, element } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { replacePassword, signInWithPassword } from "./new-password.js";
+import { downloadIfRemoteApp } from "./remote-app.js";
 import { withFailover } from "./retry.js";
 import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
 import { favourites, showMenu } from "./tile-menu.js";
@@ -187,6 +188,7 @@ byId("language").addEventListener("change", (event) => {
 byId("password-form").addEventListener("submit", signIn);
 byId("search").addEventListener("input", drawTiles);
 byId("search").addEventListener("keydown", ({ key }) => key === "Enter" && byId("tiles").querySelector("a")?.click());
+byId("tiles").addEventListener("click", (event) => downloadIfRemoteApp(event, tiles, download));
 byId("sign-out").addEventListener("click", () => attempt(async () => location.assign((await call("sign-out")).next)));
 addEventListener("hashchange", () => attempt(start));
 document.addEventListener("visibilitychange", refresh);

@@ -1,4 +1,4 @@
-package io.usher.node.api.mapping;
+package io.usher.node.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

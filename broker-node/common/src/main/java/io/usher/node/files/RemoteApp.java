@@ -1,13 +1,12 @@
-package io.usher.node.api.mapping;
+package io.usher.node.files;
 
-import io.usher.node.files.RdpFile;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A Windows program, which RDP clients show in windows of its own instead of on a remote desktop. */
-record RemoteApp(String program, String arguments) {
+public record RemoteApp(String program, String arguments) {
     /** A drive, a variable or a network share. */
     private static final String ROOT = "(?:[a-z]:|%\\w[\\w()]*%|\\\\)\\\\";
 
@@ -24,7 +23,7 @@ record RemoteApp(String program, String arguments) {
     }
 
     /** Returns the program of a Windows command line; empty for any other, since an agentless host may run xrdp. */
-    static Optional<RemoteApp> of(String commandLine) {
+    public static Optional<RemoteApp> of(String commandLine) {
         return Stream.of(ALIAS, QUOTED, PATH, WORD)
                 .map(form -> form.matcher(commandLine.strip()))
                 .filter(Matcher::matches)
@@ -34,7 +33,7 @@ record RemoteApp(String program, String arguments) {
     }
 
     /** Adds the settings that start it; clients show the name while they connect. */
-    void addTo(RdpFile file, String name) {
+    public void addTo(RdpFile file, String name) {
         file.set("remoteapplicationmode", 1)
                 .set("remoteapplicationprogram", program)
                 .set("remoteapplicationcmdline", arguments)
