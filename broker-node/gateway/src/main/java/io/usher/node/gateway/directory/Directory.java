@@ -80,6 +80,7 @@ public final class Directory implements AutoCloseable {
      * @param found gets the account's own name before its password is tried, if the directory tells it
      * @return empty for a wrong name or password, and for an account that is locked or has expired
      * @throws ExpiredPasswordException if the password is right, but has to be changed
+     * @throws RestrictedAccountException if a restriction on the account forbids the bind
      * @throws DirectoryException if no server responds, or the user has more groups than brokers accept
      */
     public Optional<Person> check(String user, String password, String newPassword, Consumer<String> found)
@@ -109,8 +110,8 @@ public final class Directory implements AutoCloseable {
             return hasSearchAccount()
                     ? ask(server -> new PasswordCheck(settings, server, user.strip()).lookUp())
                     : check(user, password);
-        } catch (ExpiredPasswordException e) {
-            // Signing in again leads to the change.
+        } catch (ExpiredPasswordException | RestrictedAccountException e) {
+            // Signing in again leads to the change, or shows the restriction.
             return Optional.empty();
         }
     }

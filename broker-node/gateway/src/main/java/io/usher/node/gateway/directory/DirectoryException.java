@@ -1,7 +1,7 @@
 package io.usher.node.gateway.directory;
 
 /** A directory lookup failed. The message is for administrators and holds no secret. */
-public final class DirectoryException extends Exception {
+public sealed class DirectoryException extends Exception permits RestrictedAccountException {
     private static final long serialVersionUID = 1L;
 
     DirectoryException(String message) {

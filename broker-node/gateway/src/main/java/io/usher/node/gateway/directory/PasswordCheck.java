@@ -163,7 +163,8 @@ final class PasswordCheck {
                     throw new DirectoryException("the directory rejected the search account " + account.name()
                             + "; check its name, and its password in " + account.passwordFile());
                 }
-            } catch (IOException e) {
+            } catch (IOException | RestrictedAccountException e) {
+                // A restriction on the search account must not count against the user.
                 throw new DirectoryException(String.valueOf(e.getMessage()));
             }
         }

@@ -111,7 +111,7 @@ final class ServerConnection implements AutoCloseable {
         return latest;
     }
 
-    BindOutcome bind(String name, String password) throws LDAPException {
+    BindOutcome bind(String name, String password) throws LDAPException, RestrictedAccountException {
         try {
             return BindOutcome.of(connection.bind(
                     new SimpleBindRequest(name, password, new DraftBeheraLDAPPasswordPolicy10RequestControl())));
@@ -119,6 +119,10 @@ final class ServerConnection implements AutoCloseable {
             if (e.getResultCode().equals(ResultCode.UNWILLING_TO_PERFORM)) {
                 // It may also be about the server's own settings.
                 LOG.info("{} is unwilling to check a password: {}", server, printable("" + e.getDiagnosticMessage()));
+            }
+            var restriction = RestrictedAccountException.Restriction.of(String.valueOf(e.getDiagnosticMessage()));
+            if (restriction.isPresent()) {
+                throw new RestrictedAccountException(printable(name), restriction.get());
             }
             if (REFUSALS.contains(e.getResultCode())) {
                 return BindOutcome.of(e.toLDAPResult());

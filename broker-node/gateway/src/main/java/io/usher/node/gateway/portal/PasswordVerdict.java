@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.directory.RestrictedAccountException.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
@@ -28,6 +29,18 @@ record PasswordVerdict(
     static PasswordVerdict wrong(String account) {
         return new PasswordVerdict(
                 Outcome.OUTCOME_WRONG_PASSWORD, account, Future.failedFuture(PortalException.wrongPassword()));
+    }
+
+    /** Counts as a guess, since the answer may confirm the password. */
+    static PasswordVerdict restricted(String account, Restriction restriction) {
+        PortalException answer = switch (restriction) {
+            // Otherwise a caller without a password could find out which accounts are privileged.
+            case ACCOUNT -> PortalException.wrongPassword();
+            case HOURS -> new PortalException(403, "outside_logon_hours", "the account is outside its logon hours");
+            case WORKSTATION ->
+                new PortalException(403, "windows_workstation_denied", "the \"Log On To\" list forbids it");
+        };
+        return new PasswordVerdict(Outcome.OUTCOME_WRONG_PASSWORD, account, Future.failedFuture(answer));
     }
 
     /** @param refusal why the new password was not taken, for the user; empty if there was none */
