@@ -1,11 +1,13 @@
 // Hosts that require NLA, in a tab: part of ActiveDirectoryIT.
 import assert from "node:assert/strict";
-import { cp, rename } from "node:fs/promises";
+import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { withBrowser } from "./browser.mjs";
 import { usher, usherText } from "./commands.mjs";
+import { changePassword } from "./new-password-steps.mjs";
 import { inThreeWidths, picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
+const NEEDED = "needs your Windows password";
 
 // Runs in the page. The servers compress with loss.
 function showsRed() {
@@ -55,8 +57,14 @@ async function withNewCertificate(page) {
 
 async function withPassword(browser) {
   const page = await visit(browser, portal);
-  await step("vera signs in with the directory, and Kerberos opens a desktop without a question", async () => {
-    await signIn(page, "CORP\\vera", site.password);
+  await step("jürgen learns that his Log On To list keeps him out", async () => {
+    await signIn(page, "jürgen", site.oldPassword);
+    await page.getByText("The “Log On To” list").waitFor();
+    await picture(page, "windows-log-on-to");
+  });
+  await step("vera changes her expired password, and Kerberos opens a desktop without a question", async () => {
+    await signIn(page, "ACME\\vera", site.oldPassword);
+    await changePassword(page, site.password, "too short");
     await page.getByRole("link", { name: "member" }).click();
     await page.waitForFunction(showsRed);
   });
@@ -79,22 +87,60 @@ async function withPassword(browser) {
   await page.context().close();
 }
 
-async function withProvider(browser) {
+async function fromProvider(browser, user, story) {
   const page = await visit(browser, `${portal}oidc/start`);
-  await step("after the provider she mistypes her Windows password, and opening again does not lock her", async () => {
-    await page.locator("#username").fill("vera@corp.example");
-    await page.locator("#password").fill(site.providerPassword);
-    await page.locator("#sign-in").click();
-    await page.getByRole("link", { name: "member" }).click();
-    await page.getByText("needs your Windows password").waitFor();
-    await picture(page, "windows-password");
-    await enterPassword(page, "needs your Windows password", "a typo");
-    await page.getByText("Windows didn’t accept your password").waitFor();
-    await open(page, "member");
-    await enterPassword(page, "Windows didn’t accept your password", site.password);
-    await page.waitForFunction(showsRed);
-  });
+  await page.locator("#username").fill(user);
+  await page.locator("#password").fill(site.providerPassword);
+  await page.locator("#sign-in").click();
+  await page.getByRole("link", { name: "member" }).click();
+  await page.getByText(NEEDED).waitFor();
+  await story(page);
   assert.deepEqual(page.faults, []);
+  await page.context().close();
+}
+
+async function withProvider(browser) {
+  await step("after the provider she returns to her session under the name of this sign-in", () =>
+    fromProvider(browser, "vera@corp.example", async (page) => {
+      await enterPassword(page, NEEDED, site.password);
+      await page.waitForFunction(showsRed);
+    }));
+  await step("a claim has her enterprise name; she mistypes her password, and opening again does not lock her", () =>
+    fromProvider(browser, "enterprise", async (page) => {
+      assert.equal(await page.locator("#name").inputValue(), "vera.mueller@acme.example");
+      await picture(page, "windows-password");
+      await enterPassword(page, NEEDED, "a typo");
+      await page.getByText("Windows didn’t accept your password").waitFor();
+      await open(page, "member");
+      await enterPassword(page, "Windows didn’t accept your password", site.password);
+      await page.waitForFunction(showsRed);
+    }));
+  await step("a claim has the domain's NetBIOS name, also for the file of a RemoteApp", () =>
+    fromProvider(browser, "netbios", async (page) => {
+      await enterPassword(page, NEEDED, site.oldPassword);
+      await page.waitForFunction(showsRed);
+      await openRemoteApp(page);
+    }));
+  await step("an account that the domain does not know needs NTLM, which the host blocks", () =>
+    fromProvider(browser, "local", async (page) => {
+      await writeFile(site.ntlmBlock, "");
+      await enterPassword(page, NEEDED, site.localPassword);
+      await page.getByText("blocks NTLM").waitFor();
+      await picture(page, "windows-ntlm-blocked");
+      await rm(site.ntlmBlock);
+    }));
+}
+
+async function openRemoteApp(page) {
+  await page.goto(portal);
+  const download = page.waitForEvent("download");
+  await page.getByRole("link", { name: "paint" }).click();
+  const file = await readFile(await (await download).path(), "utf16le");
+  assert.match(file, /^username:s:ACME\\jürgen$/m);
+  assert.match(file, /^remoteapplicationprogram:s:\|\|paint$/m);
+  assert.equal(page.url(), portal);
+  await open(page, "paint");
+  await page.getByRole("button", { name: "Download the .rdp file" }).waitFor();
 }
 
 await withBrowser(async (browser) => {

@@ -3,10 +3,12 @@
 After NLA it passes the connection on to a server that has only TLS. At the next port it has only TLS 1.0.
 It prints a line for each password that it receives or refuses.
 
-Usage: nla_host.py PORT BACKEND_PORT CERTIFICATE KEY, with KRB5_KTNAME and NTLM_USER_FILE in the environment
+Usage: nla_host.py PORT BACKEND_PORT CERTIFICATE KEY, with KRB5_KTNAME and NTLM_USER_FILE in the environment.
+NTLM is blocked while the file NTLM_BLOCK_FILE exists.
 """
 
 import hashlib
+import os
 import select
 import socket
 import socketserver
@@ -22,6 +24,7 @@ PORT, BACKEND_PORT = int(sys.argv[1]), int(sys.argv[2])
 CERTIFICATE, KEY = sys.argv[3:5]
 TLS, NLA = 1, 2
 STATUS_LOGON_FAILURE = 0xC000006D
+SEC_E_UNSUPPORTED_FUNCTION = 0x80090302
 
 
 def fields(*names_and_types):
@@ -91,6 +94,10 @@ def authenticate(client):
     context = gssapi.SecurityContext(usage="accept")
     request = read_request(client)
     mechanism = "NTLM" if request["negoTokens"][0]["negoToken"].startswith(b"NTLMSSP") else "Kerberos"
+    if mechanism == "NTLM" and os.path.exists(os.environ["NTLM_BLOCK_FILE"]):
+        print("refused NTLM by policy", flush=True)
+        send(client, errorCode=SEC_E_UNSUPPORTED_FUNCTION)
+        raise EOFError()
     while not request["pubKeyAuth"]:
         send(client, negoTokens=[{"negoToken": context.step(request["negoTokens"][0]["negoToken"])}])
         request = read_request(client)

@@ -1,6 +1,7 @@
 package io.usher.it.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.usher.it.browser.BrowserScript;
@@ -59,10 +60,27 @@ class ActiveDirectoryIT {
                     .contains("Domain Users");
 
             assertThat(mechanism(samba.address(), CHOSEN)).startsWith("NTLM (the KDC has no ticket for TERMSRV/win1");
-            new WindowsStory(site, samba).tell(CHOSEN);
+            checkRestrictions(samba, directory, withoutAccount);
+            new WindowsStory(site, samba).tell(CHOSEN, "Noch-größer-9");
             controller = samba.address();
         }
         assertThat(mechanism(controller, CHOSEN)).startsWith("NTLM (no KDC was reached");
+    }
+
+    /** Leaves jürgen with a "Log On To" list. */
+    private static void checkRestrictions(Samba samba, Directory directory, Directory withoutAccount) throws Exception {
+        samba.addUser("jürgen", CHOSEN);
+        samba.set("jürgen", "logonHours", "\0".repeat(21));
+        assertThatThrownBy(() -> withoutAccount.check("jürgen", CHOSEN)).hasMessageContaining("logon hours");
+        assertThat(withoutAccount.checkAgain("jürgen", CHOSEN)).isEmpty();
+        samba.set("jürgen", "logonHours");
+
+        samba.set("Protected Users", "member", Samba.dn("jürgen"));
+        assertThatThrownBy(() -> directory.check("jürgen", CHOSEN)).hasMessageContaining("Protected Users");
+        samba.set("Protected Users", "member");
+
+        samba.set("jürgen", "userWorkstations", "PC1");
+        assertThat(directory.check("jürgen", "a guess")).isEmpty();
     }
 
     /** Returns how vera would authenticate at a host that is not in the domain. */

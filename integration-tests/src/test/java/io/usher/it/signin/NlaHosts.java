@@ -51,6 +51,11 @@ final class NlaHosts implements AutoCloseable {
         return folder.resolve("keytab");
     }
 
+    /** The member blocks NTLM while this file exists. */
+    Path ntlmBlock() {
+        return folder.resolve("block-ntlm");
+    }
+
     /** The folder of the member's certificate, which it also reads for each connection. */
     Path certificate() {
         return folder.resolve("member-certificate");
@@ -75,6 +80,7 @@ final class NlaHosts implements AutoCloseable {
                 "KRB5RCACHETYPE=none",
                 "KRB5_KTNAME=" + keytab,
                 "NTLM_USER_FILE=" + users,
+                "NTLM_BLOCK_FILE=" + ntlmBlock(),
                 "/usr/bin/python3",
                 script.toString(),
                 "" + memberPort(),

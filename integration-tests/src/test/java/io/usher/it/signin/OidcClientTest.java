@@ -103,6 +103,20 @@ class OidcClientTest {
     }
 
     @Test
+    void aClaimNamesTheWindowsAccount() throws Exception {
+        String yaml = provider.yaml() + "    windows-claim: account\n";
+        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        assertThat(signIn().windowsAccount()).isEmpty();
+
+        provider.changeIdTokens(claims -> claims.claim("account", "ACME\\müller"));
+        assertThat(signIn()).returns("vera", SignedIn::name).returns("ACME\\müller", SignedIn::windowsAccount);
+
+        for (Object wrong : List.of(List.of("a", "b"), "ACME\\", "a\\b@c", "a\nb", "a".repeat(256))) {
+            assertRefused("sign-in.oidc.windows-claim", claims -> claims.claim("account", wrong));
+        }
+    }
+
+    @Test
     void aGuestWithTheNameOfAColleagueIsRefused() throws Exception {
         assertRefused("sign-in.oidc.domains", claims -> claims.claim("preferred_username", "vera@corp.example"));
         String yaml = provider.yaml() + "    domains: [corp.example]\n";

@@ -3,9 +3,16 @@ package io.usher.it.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.unboundid.ldap.sdk.Attribute;
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.Modification;
+import com.unboundid.ldap.sdk.ModificationType;
 import io.usher.it.cluster.OsProcess;
+import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,12 +20,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
-/** Samba as the Active Directory of corp.example, with LDAP and Kerberos. It has the search account "usher". */
+/** Samba as the Active Directory of corp.example (ACME), with LDAP and Kerberos. It has the search account "usher". */
 final class Samba implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int LDAPS_PORT = 636;
     private static final String SEARCH_PASSWORD = "Search-0nly";
+    private static final String ADMIN_PASSWORD = "Changes-4ll";
 
     /** Its ports are fixed, so it has an address of its own. */
     private final String address = "127.254." + ThreadLocalRandom.current().nextInt(1, 250) + ".1";
@@ -38,7 +48,7 @@ final class Samba implements AutoCloseable {
                 [global]
                 netbios name = DC
                 realm = CORP.EXAMPLE
-                workgroup = CORP
+                workgroup = ACME
                 server role = active directory domain controller
                 server services = ldap, kdc
                 interfaces = ADDRESS/8
@@ -60,7 +70,8 @@ final class Samba implements AutoCloseable {
                 [netlogon]
                 path = FOLDER/state/sysvol/corp.example/scripts
                 """.replace("ADDRESS", address).replace("FOLDER", folder.toString()));
-        tool("domain provision --realm=CORP.EXAMPLE --domain=CORP --dns-backend=NONE --host-ip=" + address);
+        tool("domain provision --realm=CORP.EXAMPLE --domain=ACME --dns-backend=NONE --host-ip=" + address
+                + " --adminpass=" + ADMIN_PASSWORD);
         tool("user create usher " + SEARCH_PASSWORD);
         Files.writeString(folder.resolve("password"), SEARCH_PASSWORD);
         process = ServerPrograms.listening(
@@ -85,6 +96,48 @@ final class Samba implements AutoCloseable {
         Path log = folder.resolve("tool.log");
         int status = OsProcess.start("samba-tool", command, log).awaitEnd(LIMIT);
         assertThat(status).as(Files.readString(log)).isZero();
+    }
+
+    static String dn(String userOrGroup) {
+        return "cn=" + userOrGroup + ",cn=Users,dc=corp,dc=example";
+    }
+
+    /** Unlike samba-tool, this takes any name in any locale. */
+    void addUser(String name, String password) throws IOException, GeneralSecurityException, LDAPException {
+        try (LDAPConnection ldap = asAdministrator()) {
+            ldap.add(
+                    dn(name),
+                    new Attribute("objectClass", "user"),
+                    new Attribute("sAMAccountName", name),
+                    new Attribute("userAccountControl", "512"),
+                    new Attribute("unicodePwd", ('"' + password + '"').getBytes(StandardCharsets.UTF_16LE)));
+        }
+    }
+
+    /** Replaces the values of an attribute. */
+    void set(String userOrGroup, String attribute, String... values)
+            throws IOException, GeneralSecurityException, LDAPException {
+        try (LDAPConnection ldap = asAdministrator()) {
+            ldap.modify(dn(userOrGroup), new Modification(ModificationType.REPLACE, attribute, values));
+        }
+    }
+
+    private LDAPConnection asAdministrator() throws IOException, GeneralSecurityException, LDAPException {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {ReloadedTls.trust(certificate.authority())}, null);
+        return new LDAPConnection(tls.getSocketFactory(), address, LDAPS_PORT, dn("Administrator"), ADMIN_PASSWORD);
+    }
+
+    /** The section {@code directory} of the manual's Windows page, with this server and its files. */
+    String yamlOfManual() throws IOException {
+        String page = Files.readString(Path.of(System.getProperty("usher.source"), "broker-node/docs/windows.md"));
+        int start = page.indexOf("  directory:\n");
+        return page.substring(start, page.indexOf("```", start))
+                .replaceAll("ldaps://[\\w.]+", "ldaps://" + address)
+                .replace("/etc/usher/corp-ca.crt", certificate.authority().toString())
+                .replace(
+                        "/etc/usher/directory.password",
+                        folder.resolve("password").toString());
     }
 
     /** The section {@code directory} below {@code sign-in:}, with the search account. */

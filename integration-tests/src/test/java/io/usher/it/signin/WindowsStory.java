@@ -10,6 +10,11 @@ import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Workspace;
 import io.usher.node.command.Main;
+import io.usher.node.nla.CredSsp;
+import io.usher.node.nla.NlaClient;
+import io.usher.node.nla.NlaException;
+import io.usher.node.nla.WindowsDomain;
+import io.usher.node.pki.Authority;
 import io.usher.node.wire.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -27,6 +32,10 @@ final class WindowsStory {
 
     private static final String PROVIDER_PASSWORD = "known to the provider alone";
 
+    /** The claim of those users at the provider who have it. */
+    private static final Map<String, String> WINDOWS_ACCOUNTS =
+            Map.of("enterprise", "vera.mueller@acme.example", "netbios", "ACME\\jürgen", "local", "vera@pc1");
+
     private final Workspace site;
     private final Samba samba;
     private final TestCluster cluster;
@@ -39,8 +48,8 @@ final class WindowsStory {
         this.brokers = cluster.endpoints().get(0).address();
     }
 
-    /** @param password of vera in the domain */
-    void tell(String password) throws Exception {
+    /** The portal makes vera replace her old password in the domain, which is also that of jürgen. */
+    void tell(String oldPassword, String password) throws Exception {
         NlaHosts hosts = site.keep(new NlaHosts(site.folder()));
         int port = startGateway();
         hosts.start(samba);
@@ -48,29 +57,18 @@ final class WindowsStory {
         publish("member", "localhost:" + hosts.memberPort());
         publish("freerdp", "127.0.0.1:" + hosts.freeRdpPort());
         publish("old", "127.0.0.1:" + hosts.oldTlsPort());
+        usher("resource create paint --pool=member --command-line=||paint", 0);
         // So a password that is tried twice locks the account.
         samba.tool("domain passwordsettings set --account-lockout-threshold=2");
+        samba.set("vera", "pwdLastSet", "0");
+        samba.set("vera", "userPrincipalName", "vera.mueller@acme.example");
 
         Waiting.until(
                 "the hosts are up",
                 Duration.ofMinutes(1),
                 () -> !usher("host list", 0).contains("LOST"));
-        Map<String, ?> facts = Map.of(
-                "port",
-                port,
-                "keytab",
-                hosts.keytab().toString(),
-                "certificate",
-                hosts.certificate().toString(),
-                "renewed",
-                TestCertificate.withRsa("localhost", site.folder()).folder().toString(),
-                "password",
-                password,
-                "localPassword",
-                NlaHosts.LOCAL_PASSWORD,
-                "providerPassword",
-                PROVIDER_PASSWORD);
-        PortalScript.run(site.folder(), "portal-windows.mjs", cluster, facts);
+        PortalScript.run(site.folder(), "portal-windows.mjs", cluster, facts(hosts, port, oldPassword, password));
+        checkProof(password);
         checkHosts(password);
 
         // Neither the checks nor the passwords that the KDC refused have led to a logon or to NTLM.
@@ -79,8 +77,38 @@ final class WindowsStory {
                         "logon Kerberos corp.example|vera|" + password,
                         "logon Kerberos corp.example|vera|" + password,
                         "logon Kerberos |vera@corp.example|" + password,
+                        "logon Kerberos |vera.mueller@acme.example|" + password,
+                        "logon Kerberos ACME|jürgen|" + oldPassword,
+                        "refused NTLM by policy",
                         "refused NTLM");
-        assertThat(site.folder().resolve("gateway.log")).content().doesNotContain(password, NlaHosts.LOCAL_PASSWORD);
+        assertThat(site.folder().resolve("gateway.log"))
+                .content(StandardCharsets.UTF_8)
+                .contains("list lacks the domain controller", "NTLM is blocked (0x80090302), using NTLM (the KDC of")
+                .doesNotContain(oldPassword, password, NlaHosts.LOCAL_PASSWORD);
+    }
+
+    private Map<String, ?> facts(NlaHosts hosts, int port, String oldPassword, String password) throws Exception {
+        Path renewed = TestCertificate.withRsa("localhost", site.folder()).folder();
+        return Map.ofEntries(
+                Map.entry("port", port),
+                Map.entry("keytab", hosts.keytab().toString()),
+                Map.entry("ntlmBlock", hosts.ntlmBlock().toString()),
+                Map.entry("certificate", hosts.certificate().toString()),
+                Map.entry("renewed", renewed.toString()),
+                Map.entry("oldPassword", oldPassword),
+                Map.entry("password", password),
+                Map.entry("localPassword", NlaHosts.LOCAL_PASSWORD),
+                Map.entry("providerPassword", PROVIDER_PASSWORD));
+    }
+
+    /** A ticket proves a host only to a gateway of the realm that has issued it. */
+    private void checkProof(String password) throws NlaException {
+        NlaClient own = new NlaClient(new WindowsDomain("corp.example", List.of(samba.address())));
+        NlaClient other = new NlaClient(new WindowsDomain("acme.example", List.of()));
+        CredSsp exchange = own.prepare(
+                own.account("vera"), password, "localhost", Authority.newKeys().getPublic());
+        assertThat(own.provesHost(exchange)).isTrue();
+        assertThat(other.provesHost(exchange)).isFalse();
     }
 
     private void checkHosts(String password) {
@@ -116,16 +144,21 @@ final class WindowsStory {
     private int startGateway() throws Exception {
         TestProvider provider =
                 site.keep(TestProvider.start("127.0.0.1", site.folder())).user("vera@corp.example", PROVIDER_PASSWORD);
+        WINDOWS_ACCOUNTS.keySet().forEach(user -> provider.user(user, PROVIDER_PASSWORD));
+        provider.changeIdTokens(claims -> claims.claim(
+                "account",
+                WINDOWS_ACCOUNTS.get(String.valueOf(claims.getClaims().get("preferred_username")))));
         int port = FreePorts.next(2);
         Path file = Files.writeString(site.folder().resolve("gateway.yaml"), """
                 brokers: ['%s']
                 portal: {listen: '127.0.0.1:%d'}
                 agentless-hosts: {listen: '127.0.0.1:%d'}
-                windows: {domain: corp.example, domain-controllers: [%s]}
+                windows: {domain: corp.example, netbios-name: ACME, domain-controllers: [%s]}
                 sign-in:
                 %s%s    domains: [corp.example]
+                    windows-claim: account
                 """.formatted(
-                        brokers, port, port + 1, samba.address(), samba.yamlWithAccount(), provider.yaml()));
+                        brokers, port, port + 1, samba.address(), samba.yamlOfManual(), provider.yaml()));
         String program = Installation.ofThisBuild().home().resolve("bin/usher").toString();
         OsProcess gateway = OsProcess.start(
                 "gateway",

@@ -40,8 +40,8 @@ public final class CredSsp {
         return description;
     }
 
-    boolean isKerberos() {
-        return mechanism instanceof Kerberos;
+    boolean isKerberosIn(String realm) {
+        return mechanism instanceof Kerberos kerberos && kerberos.realm().equals(realm);
     }
 
     /** Returns the first message. */

@@ -17,6 +17,7 @@ final class Kerberos implements Mechanism {
     /** With this type of name the JDK takes the host's name as it is, and does not ask DNS for another. */
     private static final String PRINCIPAL_NAME = "1.2.840.113554.1.2.2.1";
 
+    private final String realm;
     private final GSSContext context;
     private final ByteString firstToken;
 
@@ -26,17 +27,23 @@ final class Kerberos implements Mechanism {
     }
 
     /** Gets a ticket for a service from the KDC. To be called as the subject that has logged in. */
-    Kerberos(String service) throws GSSException {
+    Kerberos(String service, String realm) throws GSSException {
+        this.realm = realm;
         GSSManager manager = GSSManager.getInstance();
         Oid spnego = new Oid(SPNEGO);
         GSSCredential own =
                 manager.createCredential(null, GSSCredential.DEFAULT_LIFETIME, spnego, GSSCredential.INITIATE_ONLY);
-        GSSName host = manager.createName(service, new Oid(PRINCIPAL_NAME));
+        GSSName host = manager.createName(service + "@" + realm, new Oid(PRINCIPAL_NAME));
         context = manager.createContext(host, spnego, own, GSSContext.DEFAULT_LIFETIME);
         context.requestMutualAuth(true);
         context.requestConf(true);
         context.requestInteg(true);
         firstToken = ByteString.copyFrom(context.initSecContext(new byte[0], 0, 0));
+    }
+
+    /** Returns the realm whose KDC has checked the password, and was asked for the host's ticket. */
+    String realm() {
+        return realm;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.usher.node.nla;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
 import com.sun.security.auth.module.Krb5LoginModule;
 import io.usher.node.nla.NlaException.Kind;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.security.auth.Subject;
+import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.auth.login.LoginException;
 
 /** Gets Kerberos tickets with a password. The JDK has one Kerberos configuration for a process. Thread-safe. */
@@ -22,6 +24,11 @@ final class KerberosClient {
 
     /** The JDK's exceptions for Kerberos are not public, but their messages have the error code of RFC 4120. */
     private static final Pattern ERROR_CODE = Pattern.compile("\\((\\d{1,3})\\)");
+
+    private static final int UNKNOWN_ACCOUNT = 6;
+
+    /** The password was right, but the JDK refuses another name in a reply that lacks the protection of RFC 6806. */
+    private static final int NAME_CHANGED = 41;
 
     /**
      * By default the JDK waits 90 seconds for each KDC, and repeats requests over UDP, of which each may count as a
@@ -56,13 +63,16 @@ final class KerberosClient {
      *
      * @throws NlaException if the KDC has refused the account or its password
      */
-    Kerberos ticket(String user, String realm, String password, String service)
-            throws NlaException, UnavailableException {
-        configure();
-        Subject subject = login(user + "@" + realm, password);
+    Kerberos ticket(WindowsAccount account, String password, String service) throws NlaException, UnavailableException {
+        Subject subject = domain.mayBeEnterpriseName(account)
+                ? loginByEnterpriseName(account, password)
+                : login(account, password);
+        // The JDK has checked that the ticket's server, unlike its client, is in the realm that was asked last.
+        String realm = Iterables.getOnlyElement(subject.getPrivateCredentials(KerberosTicket.class))
+                .getServer()
+                .getRealm();
         try {
-            return Subject.doAs(
-                    subject, (PrivilegedExceptionAction<Kerberos>) () -> new Kerberos(service + "@" + realm));
+            return Subject.doAs(subject, (PrivilegedExceptionAction<Kerberos>) () -> new Kerberos(service, realm));
         } catch (PrivilegedActionException e) {
             throw new UnavailableException("the KDC has no ticket for " + service + ": " + rootMessage(e));
         }
@@ -91,7 +101,39 @@ final class KerberosClient {
                         .collect(Collectors.joining("", "[realms]\n" + domain.realm() + " = {\n", "}\n"));
     }
 
-    private static Subject login(String principal, String password) throws NlaException, UnavailableException {
+    private Subject loginByEnterpriseName(WindowsAccount account, String password)
+            throws NlaException, UnavailableException {
+        String obstacle;
+        try {
+            return loginAtOwnRealm(account.user(), password);
+        } catch (UnavailableException e) {
+            obstacle = e.getMessage();
+        }
+        // The suffix may be a realm of its own.
+        try {
+            return login(account, password);
+        } catch (UnavailableException e) {
+            throw new UnavailableException(obstacle + "; for " + account.domainPart() + ", " + e.getMessage());
+        }
+    }
+
+    private Subject loginAtOwnRealm(String enterpriseName, String password) throws NlaException, UnavailableException {
+        configure();
+        try {
+            return EnterpriseLogin.login(enterpriseName, domain.realm(), password);
+        } catch (LoginException e) {
+            if (errorCode(e) == UNKNOWN_ACCOUNT || errorCode(e) == NAME_CHANGED) {
+                throw new UnavailableException("the KDC of " + domain.name() + " reports: " + e.getMessage());
+            }
+            throw refusal(e);
+        }
+    }
+
+    private Subject login(WindowsAccount account, String password) throws NlaException, UnavailableException {
+        String realm = domain.realm(account)
+                .orElseThrow(() -> new UnavailableException("Kerberos needs the DNS name of the account's domain"));
+        String principal = account.userPart() + "@" + realm;
+        configure();
         Subject subject = new Subject();
         Map<String, Object> credentials = new HashMap<>(Map.of(
                 "javax.security.auth.login.name",
@@ -115,10 +157,9 @@ final class KerberosClient {
         if (failure.getCause() instanceof IOException || message.contains("Cannot locate KDC")) {
             throw new UnavailableException("no KDC was reached: " + rootMessage(failure));
         }
-        Matcher code = ERROR_CODE.matcher(message);
-        Kind kind = switch (code.find() ? Integer.parseInt(code.group(1)) : 0) {
+        Kind kind = switch (errorCode(failure)) {
             // No such account; pre-authentication failed; the reply cannot be decrypted.
-            case 6, 24, 31 -> Kind.WRONG_PASSWORD;
+            case UNKNOWN_ACCOUNT, 24, 31 -> Kind.WRONG_PASSWORD;
             case 23 -> Kind.PASSWORD_EXPIRED;
             case 1, 18 -> Kind.ACCOUNT_LOCKED;
             case 12 -> Kind.LOGON_DENIED;
@@ -126,7 +167,15 @@ final class KerberosClient {
             case 14, 29, 37, 68 -> throw new UnavailableException("the KDC reports: " + message);
             default -> message.contains("Checksum failed") ? Kind.WRONG_PASSWORD : Kind.FAILED;
         };
-        return new NlaException(kind, "the KDC reports: " + message);
+        String hint = kind == Kind.LOGON_DENIED
+                ? "; check logon hours, the \"Log On To\" list and authentication policies"
+                : "";
+        return new NlaException(kind, "the KDC reports: " + message + hint);
+    }
+
+    private static int errorCode(LoginException failure) {
+        Matcher code = ERROR_CODE.matcher(String.valueOf(failure.getMessage()));
+        return code.find() ? Integer.parseInt(code.group(1)) : 0;
     }
 
     private static String rootMessage(Exception failure) {

@@ -2,7 +2,6 @@ package io.usher.node.nla;
 
 import com.google.common.net.InetAddresses;
 import java.security.PublicKey;
-import java.util.Optional;
 
 /** Prepares CredSSP exchanges: with Kerberos where that is possible, and otherwise with NTLM. Thread-safe. */
 public final class NlaClient {
@@ -19,8 +18,8 @@ public final class NlaClient {
      * Whether the exchange, once it has succeeded, proves the host's name. NTLM proves none, and a user's name can lead
      * to the KDC of any other realm than the configured one.
      */
-    public boolean provesHost(CredSsp exchange, WindowsAccount account) {
-        return exchange.isKerberos() && domain.realm(account).equals(Optional.of(domain.realm()));
+    public boolean provesHost(CredSsp exchange) {
+        return exchange.isKerberosIn(domain.realm());
     }
 
     /** Returns the account of DOMAIN\name, name@domain or a plain name. */
@@ -38,15 +37,12 @@ public final class NlaClient {
     public CredSsp prepare(WindowsAccount account, String password, String host, PublicKey hostKey)
             throws NlaException {
         String service = host.isEmpty() ? "" : "TERMSRV/" + host;
-        Optional<String> realm = domain.realm(account);
         String obstacle;
-        if (realm.isEmpty()) {
-            obstacle = "Kerberos needs the DNS name of the account's domain";
-        } else if (!WindowsDomain.isName(host) || InetAddresses.isInetAddress(host)) {
+        if (!WindowsDomain.isName(host) || InetAddresses.isInetAddress(host)) {
             obstacle = "Kerberos needs the host's name, not its address";
         } else {
             try {
-                Kerberos ticket = kerberos.ticket(account.userPart(), realm.get(), password, service);
+                Kerberos ticket = kerberos.ticket(account, password, service);
                 return new CredSsp(ticket, "Kerberos", hostKey);
             } catch (KerberosClient.UnavailableException e) {
                 obstacle = e.getMessage();

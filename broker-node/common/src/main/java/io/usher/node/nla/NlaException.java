@@ -15,6 +15,12 @@ public final class NlaException extends Exception {
         ACCOUNT_LOCKED,
         /** A policy forbids the logon, for example at this host or at this hour. */
         LOGON_DENIED,
+        /** Windows answers NTLM this way for members of Protected Users. */
+        ACCOUNT_RESTRICTED,
+        /** The account's "Log On To" list lacks the workstation. */
+        WORKSTATION_DENIED,
+        /** The host or its domain takes only Kerberos. */
+        NTLM_BLOCKED,
         /** The host has only protocol versions that are not safe. */
         OUTDATED_HOST,
         /** Anything that is not about the account. */
@@ -43,10 +49,14 @@ public final class NlaException extends Exception {
             case 0xC0000234 -> reported(Kind.ACCOUNT_LOCKED, "that the account is locked out", status);
             case 0xC0000072, 0xC0000193 ->
                 reported(Kind.ACCOUNT_LOCKED, "that the account is disabled or has expired", status);
-            case 0xC0000022, 0xC000006E, 0xC000006F, 0xC0000070, 0xC000015B ->
-                reported(Kind.LOGON_DENIED, "that the account may not log on", status);
+            case 0xC000006E ->
+                reported(Kind.ACCOUNT_RESTRICTED, "an account restriction, such as Protected Users", status);
+            case 0xC000006F -> reported(Kind.LOGON_DENIED, "that the account is outside its logon hours", status);
+            case 0xC0000070 ->
+                reported(Kind.WORKSTATION_DENIED, "that the account's \"Log On To\" list forbids it", status);
+            case 0xC0000022, 0xC000015B -> reported(Kind.LOGON_DENIED, "that the account may not log on", status);
             case 0xC000005E -> reported(Kind.FAILED, "that it reaches no domain controller", status);
-            case 0xC0000418 -> reported(Kind.FAILED, "that NTLM is blocked", status);
+            case 0xC0000418, 0x80090302 -> reported(Kind.NTLM_BLOCKED, "that NTLM is blocked", status);
             default -> reported(Kind.FAILED, "an error", status);
         };
     }

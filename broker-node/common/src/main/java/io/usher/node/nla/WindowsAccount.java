@@ -27,7 +27,7 @@ public record WindowsAccount(String domain, String user) {
         return isPrincipalName() ? user.substring(0, user.lastIndexOf('@')) : user;
     }
 
-    private boolean isPrincipalName() {
+    boolean isPrincipalName() {
         return domain.isEmpty() && user.contains("@");
     }
 

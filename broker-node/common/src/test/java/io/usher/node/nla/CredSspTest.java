@@ -84,6 +84,10 @@ class CredSspTest {
         "0xC0000224, PASSWORD_EXPIRED",
         "0xC0000234, ACCOUNT_LOCKED",
         "0xC000006F, LOGON_DENIED",
+        "0xC000006E, ACCOUNT_RESTRICTED",
+        "0xC0000070, WORKSTATION_DENIED",
+        "0xC0000418, NTLM_BLOCKED",
+        "0x80090302, NTLM_BLOCKED",
         "0xC0000001, FAILED"
     })
     void statusCodesAreExplained(long status, Kind kind) throws IOException, NlaException {

@@ -30,4 +30,23 @@ class WindowsDomainTest {
         assertThat(account.userPart()).isEqualTo("vera");
         assertThat(windows.realm(account).orElse("")).isEqualTo(realm);
     }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # name,            realm,        enterprise name
+            acme\\vera,        CORP.EXAMPLE, false
+            CORP\\vera,        '',           false
+            vera@Corp.Example, CORP.EXAMPLE, false
+            vera@acme.example, ACME.EXAMPLE, true
+            vera@sales,        '',           true
+            """)
+    void aDomainHasOtherNames(String name, String realm, boolean isEnterpriseName) {
+        WindowsDomain windows = new WindowsDomain("corp.example", "ACME", List.of());
+
+        WindowsAccount account = windows.account(name);
+
+        assertThat(windows.realm(account).orElse("")).isEqualTo(realm);
+        assertThat(windows.mayBeEnterpriseName(account)).isEqualTo(isEnterpriseName);
+        assertThat(WindowsDomain.NONE.mayBeEnterpriseName(account)).isFalse();
+    }
 }

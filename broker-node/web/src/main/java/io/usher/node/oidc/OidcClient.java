@@ -62,12 +62,14 @@ public final class OidcClient {
      * A person who has signed in.
      *
      * @param name the user claim as it is, with its domain if it has one
+     * @param windowsAccount empty if it is the name
      * @param subject the claim {@code sub}, which is unique within {@link #provider}
      * @param idToken for {@link #signOut}
      * @param refreshToken for {@link #refresh}; empty if the provider issued none
      */
     public record SignedIn(
             String name,
+            String windowsAccount,
             String subject,
             List<String> groups,
             String idToken,
@@ -171,12 +173,14 @@ public final class OidcClient {
             TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(discovery()));
             JWTClaimsSet claims = check.verified(idToken);
             requireOwn(claims, begun);
-            TokenHolder holder = check.holder(completed(claims, tokens));
+            JWTClaimsSet all = completed(claims, tokens);
+            TokenHolder holder = check.holder(all);
             if (!settings.allows(holder.user())) {
                 throw refused("the user's domain is not in sign-in.oidc.domains; add it there if it is yours");
             }
             return new SignedIn(
                     holder.user(),
+                    userClaims.windowsAccount(all),
                     claims.getSubject(),
                     holder.groups().stream().distinct().toList(),
                     idToken,

@@ -13,13 +13,15 @@ import java.util.Optional;
  * @param scopes what the client asks for beside {@code openid}
  * @param domains domains allowed in user names; a name without a domain is always accepted
  * @param usesUserInfo whether the UserInfo endpoint is asked for what an ID token lacks
+ * @param windowsClaim holds the user's Windows account; empty if the user claim does
  */
 public record OidcClientSettings(
         OidcSettings tokens,
         Optional<Path> secretFile,
         List<String> scopes,
         List<String> domains,
-        boolean usesUserInfo) {
+        boolean usesUserInfo,
+        Optional<String> windowsClaim) {
 
     public OidcClientSettings {
         scopes = List.copyOf(scopes);

@@ -10,6 +10,9 @@ import java.text.ParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class UserClaims {
     private static final Logger LOG = LoggerFactory.getLogger(UserClaims.class);
     private static final int MAX_LISTED = 50;
+    private static final int MAX_ACCOUNT = 255;
+    private static final String ACCOUNT_PART = "[^@/\"\\\\\\p{C}\\p{Zl}\\p{Zp}]+";
+    private static final Pattern ACCOUNT = Pattern.compile(ACCOUNT_PART + "([@\\\\]" + ACCOUNT_PART + ")?");
     private static final String WITHOUT_USER_INFO =
             "; have the provider put name and groups into the ID token, and set sign-in.oidc.userinfo to false";
 
@@ -32,7 +38,7 @@ final class UserClaims {
     /** @param tokens the response of the token endpoint */
     JWTClaimsSet completed(JWTClaimsSet idToken, Map<String, Object> tokens, Optional<URI> userInfo)
             throws IOException, InterruptedException, ParseException, TokenException {
-        boolean isComplete = idToken.getClaim(settings.tokens().userClaim()) != null && hasGroups(idToken);
+        boolean isComplete = nameClaims().allMatch(name -> idToken.getClaim(name) != null) && hasGroups(idToken);
         JWTClaimsSet claims = isComplete || userInfo.isEmpty() ? idToken : merged(idToken, tokens, userInfo.get());
         // Most providers omit the claim for a user without groups, so this alone is no reason to refuse.
         if (!hasGroups(claims) && warnings.tryAcquire()) {
@@ -49,6 +55,32 @@ final class UserClaims {
         return claims;
     }
 
+    /** Returns the Windows account; empty without that claim, since not every user needs to have one. */
+    String windowsAccount(JWTClaimsSet claims) throws TokenException {
+        if (settings.windowsClaim().isEmpty()) {
+            return "";
+        }
+        String name = settings.windowsClaim().get();
+        Object value = claims.getClaim(name);
+        if (value == null || "".equals(value)) {
+            LOG.info("the provider sent no claim {}, so Windows hosts get the name in the user claim", name);
+            return "";
+        }
+        if (value instanceof String account
+                && account.length() <= MAX_ACCOUNT
+                && ACCOUNT.matcher(account).matches()) {
+            return account;
+        }
+        throw new TokenException(
+                "expected NAME, DOMAIN\\NAME or NAME@DOMAIN in the claim " + name
+                        + "; check sign-in.oidc.windows-claim",
+                false);
+    }
+
+    private Stream<String> nameClaims() {
+        return Stream.concat(Stream.of(settings.tokens().userClaim()), settings.windowsClaim().stream());
+    }
+
     private boolean hasGroups(JWTClaimsSet claims) {
         return GroupsClaim.find(claims, settings.tokens().groupsClaim()) != null;
     }
@@ -63,7 +95,7 @@ final class UserClaims {
                 .build());
         if (answer.status() == 401 || answer.status() == 403) {
             throw new TokenException(
-                    "the ID token lacks the claim " + settings.tokens().userClaim() + " or "
+                    "the ID token lacks the claim " + nameClaims().collect(Collectors.joining(", ")) + " or "
                             + settings.tokens().groupsClaim() + ", and the UserInfo endpoint returned HTTP status "
                             + answer.status() + WITHOUT_USER_INFO,
                     false);

@@ -159,6 +159,10 @@ final class HostCheck {
             case PASSWORD_EXPIRED -> "change or reset the password";
             case ACCOUNT_LOCKED -> "unlock or enable the account";
             case LOGON_DENIED -> "check the account's logon hours and workstations, and the host's logon rights";
+            case ACCOUNT_RESTRICTED ->
+                "members of Protected Users need Kerberos; otherwise check the account's policies";
+            case WORKSTATION_DENIED -> "add the host and, for NTLM, the name USHER to the account's \"Log On To\" list";
+            case NTLM_BLOCKED -> "use Kerberos: add the host by its DNS name, and pass --user and --domain";
             case OUTDATED_HOST -> "install the host's security updates";
             case FAILED -> Step.NLA.advice;
         };

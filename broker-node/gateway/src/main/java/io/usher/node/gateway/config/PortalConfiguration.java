@@ -119,13 +119,11 @@ final class PortalConfiguration {
 
     private void checkWindows(Checks checks, ConfigErrors complaints) {
         checks.needs(PortalOptions.WINDOWS_DOMAIN, PortalOptions.LISTEN);
-        if (settings.isGiven(PortalOptions.DOMAIN_CONTROLLERS)
-                && !WindowsDomain.isDnsName(
-                        settings.find(PortalOptions.WINDOWS_DOMAIN).orElse(""))) {
-            complain(
-                    complaints,
-                    PortalOptions.DOMAIN_CONTROLLERS,
-                    "requires the domain's DNS name, such as corp.example, in windows.domain");
+        String domain = settings.find(PortalOptions.WINDOWS_DOMAIN).orElse("");
+        for (Option<?> option : List.of(PortalOptions.NETBIOS_NAME, PortalOptions.DOMAIN_CONTROLLERS)) {
+            if (settings.isGiven(option) && !WindowsDomain.isDnsName(domain)) {
+                complain(complaints, option, "requires the domain's DNS name, such as corp.example, in windows.domain");
+            }
         }
     }
 
@@ -163,6 +161,7 @@ final class PortalConfiguration {
                         oidc(),
                         new WindowsDomain(
                                 settings.find(PortalOptions.WINDOWS_DOMAIN).orElse(""),
+                                settings.find(PortalOptions.NETBIOS_NAME).orElse(""),
                                 settings.find(PortalOptions.DOMAIN_CONTROLLERS).orElse(List.of()))));
     }
 
@@ -213,6 +212,7 @@ final class PortalConfiguration {
                         settings.find(PortalOptions.CLIENT_SECRET),
                         settings.get(PortalOptions.SCOPES),
                         settings.get(PortalOptions.DOMAINS),
-                        settings.get(PortalOptions.USER_INFO)));
+                        settings.get(PortalOptions.USER_INFO),
+                        settings.find(PortalOptions.WINDOWS_CLAIM)));
     }
 }

@@ -167,6 +167,12 @@ final class PortalOptions {
             "preferred_username",
             "Claim that holds the user's account name on the hosts. Users must not be able to",
             "change it.");
+    static final Option<String> WINDOWS_CLAIM = Option.optional(
+            "sign-in.oidc.windows-claim",
+            OptionTypes.NAME,
+            "upn",
+            "Claim that holds the user's account on Windows hosts, with or without a domain. Users",
+            "must not be able to change it. Default: the user claim.");
     static final Option<List<String>> DOMAINS = Option.implied(
             "sign-in.oidc.domains",
             new ListType<>(OptionTypes.text(
@@ -192,6 +198,13 @@ final class PortalOptions {
             "corp.example",
             "Windows domain of users whose names have none, at hosts that require NLA. Kerberos needs",
             "its DNS name; a NetBIOS name allows only NTLM. Default: the hosts' local accounts.");
+
+    static final Option<String> NETBIOS_NAME = Option.optional(
+            "windows.netbios-name",
+            OptionTypes.text("NAME", "a name of up to 15 characters, such as ACME", WindowsDomain::isNetbiosName),
+            "ACME",
+            "NetBIOS name of windows.domain, so that accounts written with it use Kerberos. Default:",
+            "the first label of windows.domain.");
 
     static final Option<List<String>> DOMAIN_CONTROLLERS = Option.optional(
             "windows.domain-controllers",
@@ -226,10 +239,12 @@ final class PortalOptions {
             ISSUER_CA,
             SCOPES,
             USER_CLAIM,
+            WINDOWS_CLAIM,
             DOMAINS,
             GROUPS_CLAIM,
             USER_INFO,
             WINDOWS_DOMAIN,
+            NETBIOS_NAME,
             DOMAIN_CONTROLLERS);
 
     private PortalOptions() {}

@@ -80,7 +80,7 @@ final class OidcRoutes {
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT))
                 .setProvider(client.provider())
                 .setSubject(person.subject());
-        SignInSecrets secrets = SignInSecrets.ofIdToken(person.idToken());
+        SignInSecrets secrets = SignInSecrets.ofProvider(person.idToken(), person.windowsAccount());
         return cookies.create(exchange, request, secrets, person.refreshToken(), person.factorClaims())
                 .recover(cause -> CallFailures.reason(cause).equals("account_mismatch")
                         ? attempts.failedAtProvider(exchange, Outcome.OUTCOME_PROVIDER_REFUSED)

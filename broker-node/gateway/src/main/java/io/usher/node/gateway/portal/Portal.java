@@ -158,7 +158,7 @@ public final class Portal implements AutoCloseable {
                         attempts)
                 .addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
-        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config.rdpFiles(), tokens)).addTo(router);
+        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, tokens, brokers)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);

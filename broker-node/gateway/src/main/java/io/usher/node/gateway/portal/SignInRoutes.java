@@ -50,6 +50,9 @@ final class SignInRoutes {
     private JsonObject describe(Optional<Visitor> visitor) {
         JsonObject ways = JsonObject.of("password", passwords.areOffered(), "provider", provider.isPresent());
         visitor.ifPresent(found -> ways.put("user", found.user()).put("staff", found.isStaff()));
+        visitor.map(found -> found.secrets().windowsAccount())
+                .filter(account -> !account.isEmpty())
+                .ifPresent(account -> ways.put("windowsAccount", account));
         return ways;
     }
 

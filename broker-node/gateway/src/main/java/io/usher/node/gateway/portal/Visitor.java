@@ -15,6 +15,11 @@ record Visitor(String token, SignIn signIn, SignInSecrets secrets) {
         return signIn.getUser();
     }
 
+    /** Returns the name for logons to Windows, with or without a domain. */
+    String windowsAccount() {
+        return secrets.windowsAccount().isEmpty() ? user() : secrets.windowsAccount();
+    }
+
     boolean isStaff() {
         return !Collections.disjoint(signIn.getRolesList(), STAFF);
     }

@@ -37,7 +37,7 @@ final class WindowsPassword {
     /** @param ofSignIn is used until the user has typed another password; empty for none */
     static NlaLogon logon(Exchange exchange, Visitor visitor, String host, String ofSignIn) {
         // An agentless host reports the name that began the session, but the password belongs to this sign-in.
-        Optional<String> account = host.isEmpty() ? Optional.empty() : Optional.of(visitor.user());
+        Optional<String> account = host.isEmpty() ? Optional.empty() : Optional.of(visitor.windowsAccount());
         return exchange.cookie(COOKIE)
                 .flatMap(value -> visitor.seal().open(Seal.Purpose.WINDOWS_PASSWORD, value))
                 .map(kept -> new NlaLogon(host, account, SignInSecrets.of(kept).password(), kept.getString("entry")))

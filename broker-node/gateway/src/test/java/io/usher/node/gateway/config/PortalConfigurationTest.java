@@ -64,6 +64,8 @@ class PortalConfigurationTest {
                         .windows())
                 .isEqualTo(new WindowsDomain("corp.example", List.of("dc1")));
         assertRefused(LOCAL + "windows: {domain: CORP, domain-controllers: [dc1]}", "requires the domain's DNS name");
+        assertRefused(LOCAL + "windows: {netbios-name: ACME}", "requires the domain's DNS name");
+        assertRefused(LOCAL + "windows: {domain: a.example, netbios-name: 'A B'}", "such as ACME");
         assertRefused(LOCAL + "windows: {domain: 'CORP\\'}", "such as corp.example or CORP");
     }
 

@@ -29,8 +29,11 @@ import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
+import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
+import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.ListAgentlessHostsResponse;
 import io.usher.proto.v1.ListSessionsResponse;
 import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
@@ -127,6 +130,9 @@ final class FakeSite implements AutoCloseable {
     final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
 
+    /** Each has a page of its own. Without any, the call is unknown, as for brokers of earlier releases. */
+    final List<Host> agentlessHosts = new CopyOnWriteArrayList<>();
+
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
     private final AtomicReference<Verdict> identity = new AtomicReference<>(Verdict.VERDICT_TRUSTED);
     private final Server server;
@@ -142,6 +148,7 @@ final class FakeSite implements AutoCloseable {
                         .setBranding(Objects.requireNonNull(branding.get()).get())
                         .build());
         serveBackups();
+        serveAgentlessHosts();
         serve(HostHealthServiceGrpc.getReportLogonMethod(), request -> {
             reports.add(request);
             return Objects.requireNonNull(verdict.get()).orElseThrow(Status.UNIMPLEMENTED::asRuntimeException);
@@ -300,6 +307,20 @@ final class FakeSite implements AutoCloseable {
                                             .set("loadbalanceinfo", TICKET)
                                             .text())
                                     .setTicket(TICKET)))
+                    .build();
+        });
+    }
+
+    private void serveAgentlessHosts() {
+        serve(HostServiceGrpc.getListAgentlessHostsMethod(), request -> {
+            if (agentlessHosts.isEmpty()) {
+                throw Status.UNIMPLEMENTED.asRuntimeException();
+            }
+            int index = request.getPageToken().length();
+            return ListAgentlessHostsResponse.newBuilder()
+                    .addHosts(ListAgentlessHostsResponse.AgentlessHost.newBuilder()
+                            .setHost(agentlessHosts.get(index)))
+                    .setNextPageToken(index + 1 < agentlessHosts.size() ? "x".repeat(index + 1) : "")
                     .build();
         });
     }

@@ -85,7 +85,7 @@ final class HostAuthenticator {
 
     private Future<Void> runWith(
             Peer peer, CredSsp exchange, NetSocket socket, WindowsAccount account, NlaLogon logon) {
-        if (!client.provesHost(exchange, account)) {
+        if (!client.provesHost(exchange)) {
             return peer.isTrusted()
                     ? run(exchange, socket, account, logon)
                     : unproven(logon, "account='" + account + "' would use " + exchange.mechanism());
@@ -118,7 +118,7 @@ final class HostAuthenticator {
                     done.tryComplete();
                 }
             } catch (NlaException e) {
-                done.tryFail(e);
+                done.tryFail(new NlaException(e.kind(), e.getMessage() + ", using " + exchange.mechanism()));
             }
         });
         socket.write(buffer(exchange.start()))
@@ -141,6 +141,9 @@ final class HostAuthenticator {
             case PASSWORD_EXPIRED -> new RelayException("windows_password_expired", message);
             case ACCOUNT_LOCKED -> new RelayException("account_locked", message);
             case LOGON_DENIED -> new RelayException("windows_logon_denied", message);
+            case ACCOUNT_RESTRICTED -> new RelayException("windows_account_restricted", message);
+            case WORKSTATION_DENIED -> new RelayException("windows_workstation_denied", message);
+            case NTLM_BLOCKED -> new RelayException("windows_ntlm_blocked", message);
             case OUTDATED_HOST -> new RelayException("host_needs_client", message);
             case FAILED -> new RelayException("nla_failed", message);
         };

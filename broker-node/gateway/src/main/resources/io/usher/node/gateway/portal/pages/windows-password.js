@@ -30,10 +30,10 @@ form.addEventListener("submit", (event) => {
 
 await call("visitor").then(showForm, showProblem);
 
-/** @param {{ user?: string }} visitor */
-function showForm({ user }) {
+/** @param {{ user?: string, windowsAccount?: string }} visitor */
+function showForm({ user, windowsAccount }) {
   if (user) {
-    required("name").setAttribute("value", user);
+    required("name").setAttribute("value", isWindows ? windowsAccount ?? user : user);
     required("sign-in").hidden = false;
     password.focus();
   } else {
