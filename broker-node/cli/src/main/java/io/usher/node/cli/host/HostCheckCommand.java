@@ -65,6 +65,12 @@ final class HostCheckCommand extends ReadCommand {
     private Optional<String> domain = Optional.empty();
 
     @Option(
+            names = "--netbios-name",
+            paramLabel = "NAME",
+            description = "NetBIOS name of that domain. Default: the first label of its DNS name.")
+    private Optional<String> netbiosName = Optional.empty();
+
+    @Option(
             names = "--domain-controller",
             paramLabel = "HOST",
             description = "Kerberos server of that domain; may be repeated. Default: those in its DNS SRV records.")
@@ -134,7 +140,13 @@ final class HostCheckCommand extends ReadCommand {
         if (!controllers.stream().allMatch(WindowsDomain::isController)) {
             throw usage("expected a host name or an IP address after --domain-controller");
         }
-        return new WindowsDomain(domain.orElse(""), controllers);
+        if (netbiosName.isPresent() && !WindowsDomain.isDnsName(domain.orElse(""))) {
+            throw usage("--netbios-name requires the domain's DNS name, such as corp.example, after --domain");
+        }
+        if (!netbiosName.map(WindowsDomain::isNetbiosName).orElse(true)) {
+            throw usage("expected a name of up to 15 characters, such as ACME, after --netbios-name");
+        }
+        return new WindowsDomain(domain.orElse(""), netbiosName.orElse(""), controllers);
     }
 
     private String password(String account) {
