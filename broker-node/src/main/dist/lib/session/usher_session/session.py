@@ -13,9 +13,10 @@ from .applications import Applications, Phase
 from .display import WindowWatcher, activate, active_window, display_number
 from .environment import mark
 from .events import Callback, Events
-from .messages import Messages
+from .messages import Messages, language_of
 from .processes import Process
 from .protocol import MAX_IDS, Failure, Request, State
+from .tab import Tab
 from .workspace import Workspace
 
 # A session that has started nothing becomes a desktop after this long without an agent, or without a request.
@@ -24,6 +25,7 @@ REQUEST_TIMEOUT = 30.0
 # A session without a desktop ends this long after its last window.
 END_DELAY = 5.0
 RECHECK_INTERVAL = 1.0
+PRINT_MESSAGE_TIMEOUT = 60.0
 MAX_REMEMBERED_LAUNCHES = 1024
 
 _END_SIGNALS = (signal.SIGTERM, signal.SIGHUP, signal.SIGINT)
@@ -38,6 +40,7 @@ class Session:
         self._workspace = Workspace(self._events, desktop_script, self._watcher.distrust_list)
         self._applications = Applications()
         self._messages = Messages(self._events)
+        self._tab = Tab(self._display, lambda texts: self._events.post(partial(self._show_print_message, texts)))
         self._launches: deque[str] = deque(maxlen=MAX_REMEMBERED_LAUNCHES)
         self._handled: Optional[str] = None
         self._failure: Optional[Failure] = None
@@ -56,6 +59,7 @@ class Session:
             for number in _END_SIGNALS:
                 signal.signal(number, _on_signal)
             self._agent.start()
+            self._tab.start()
             while True:
                 self._step()
         finally:
@@ -66,6 +70,7 @@ class Session:
             self._messages.close()
             self._workspace.close()
             self._watcher.close()
+            self._tab.close()
 
     def _step(self) -> None:
         try:
@@ -156,6 +161,11 @@ class Session:
 
     def _show_failure(self, resource: str, name: str) -> None:
         self._when_ready(lambda: self._messages.show_failure(resource, name, self._workspace.environment()))
+
+    def _show_print_message(self, texts: dict[str, str]) -> None:
+        environment = self._workspace.environment()
+        text = texts[language_of(environment.variables)]
+        self._messages.show(text, text, environment, PRINT_MESSAGE_TIMEOUT)
 
     def _advance(self) -> None:
         now = time.monotonic()

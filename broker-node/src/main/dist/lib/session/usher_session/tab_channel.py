@@ -1,0 +1,120 @@
+"""The RDP channel "usher" to the portal's page (session-helper.js), through the API socket of xrdp-chansrv.
+
+The page sends one request at a time: kind, token, length and body. Replies and announcements are "USHR", length and
+body. A body is a line of JSON, followed by file contents.
+
+The gateway enforces a resource's transfer policy by the first two bytes of each RDP message, so the kinds are the
+clipboard's message types with the same effect. chansrv does not pass on where a message starts, so a client could hide
+a forbidden request within an allowed message. The token prevents that: it is issued only after the previous request has
+been read, and no allowed message can start with it.
+
+libxrdpapi speaks the same protocol to chansrv, but hides its socket, and leaks it whenever a client lacks the channel.
+"""
+
+import json
+import logging
+import os
+import select
+import socket
+import struct
+from pathlib import Path
+from typing import Any, Callable
+
+from .changes import Changes, modified
+
+# Format List Response, File Contents Request and File Contents Response of MS-RDPECLIP.
+CONTROL, FROM_HOST, TO_HOST = 3, 8, 9
+MAX_REQUEST_BYTES = 256 * 1024
+SOCKET_TIMEOUT = 10.0
+
+_NAME = b"usher"
+_HEADER = struct.Struct("<H16sI")
+_PEER = struct.Struct("iII")
+
+Fields = dict[str, Any]
+Handler = Callable[[int, Fields, bytes], tuple[Fields, bytes]]
+
+
+class TabChannel:
+    def __init__(self, path: Path, handler: Handler) -> None:
+        self._path = path
+        self._handler = handler
+        self._token = _new_token()
+        self._changes = Changes()
+        # A connection is bound to the number that the channel had when it was opened, and chansrv passes requests to
+        # the oldest one with the client's number. These are the one that was last used, and the newest.
+        self._connections: list[socket.socket] = []
+
+    def announce(self, status: Fields) -> None:
+        """Sends the status if it has changed, or the client has: chansrv then replaces sockets in its folder."""
+        if not self._changes.is_recent((status, modified(self._path.parent))):
+            return
+        # Never on an old connection: its number may be another channel of the present client.
+        connection = socket.socket(socket.AF_UNIX)
+        try:
+            self._open(connection)
+            self._send(connection, {"status": status}, b"")
+        except (OSError, EOFError):  # The client is not a tab, or chansrv is not running yet.
+            connection.close()
+            return
+        self._keep([*self._connections[:1], connection])
+
+    def serve(self, timeout: float) -> bool:
+        """Answers one request. Returns False if nothing arrives in time."""
+        ready, _, _ = select.select(self._connections, [], [], timeout)
+        if not ready:
+            return False
+        connection = ready[0]
+        try:
+            self._answer(connection)
+            self._keep([connection])
+        except (OSError, EOFError, ValueError, RecursionError) as error:
+            # chansrv closes a connection that sends while there is no client.
+            if not isinstance(error, EOFError):
+                logging.warning("closing the channel to the tab: %s", error)
+                self._changes = Changes()
+            self._keep([other for other in self._connections if other is not connection])
+        return True
+
+    def _keep(self, connections: list[socket.socket]) -> None:
+        for connection in set(self._connections) - set(connections):
+            connection.close()
+        self._connections = connections
+
+    def _open(self, connection: socket.socket) -> None:
+        connection.settimeout(SOCKET_TIMEOUT)
+        connection.connect(str(self._path))
+        # With xrdp 0.9 all users share the folder, so another user could have created the socket.
+        _, user, _ = _PEER.unpack(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _PEER.size))
+        if user != os.getuid():
+            logging.warning("%s belongs to another user", self._path)
+            raise PermissionError("not the session's chansrv")
+        # Size, version, the name with its length, and no flags, which means a static channel.
+        connection.sendall(struct.pack("<III", 16 + len(_NAME), 0, len(_NAME)) + _NAME + bytes(4))
+        if _receive(connection, 4) != bytes(4):
+            raise ConnectionRefusedError("the client does not have the channel")
+
+    def _answer(self, connection: socket.socket) -> None:
+        kind, token, length = _HEADER.unpack(_receive(connection, _HEADER.size))
+        if token != self._token.encode() or length > MAX_REQUEST_BYTES:
+            raise ValueError("a request is out of turn or too long")
+        line, _, data = _receive(connection, length).partition(b"\n")
+        self._token = _new_token()
+        self._send(connection, *self._handler(kind, json.loads(line), data))
+
+    def _send(self, connection: socket.socket, fields: Fields, data: bytes) -> None:
+        body = json.dumps({**fields, "token": self._token}).encode() + b"\n" + data
+        connection.sendall(b"USHR" + struct.pack("<I", len(body)) + body)
+
+
+def _new_token() -> str:
+    return os.urandom(8).hex()
+
+
+def _receive(connection: socket.socket, length: int) -> bytes:
+    data = b""
+    while len(data) < length:
+        if not (part := connection.recv(length - len(data))):
+            raise EOFError
+        data += part
+    return data

@@ -1,0 +1,114 @@
+"""Files and printouts, with the test in the roles of xrdp-chansrv, the page and CUPS."""
+
+import io
+import json
+import os
+import socket
+import struct
+from unittest import mock
+
+from harness import TIMEOUT, HelperTest
+from usher_session.print_backend import save
+from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
+from usher_session.tab_channel import CONTROL, FROM_HOST, TO_HOST, TabChannel
+from usher_session.user_files import PRINTOUTS, UPLOADS
+
+
+class TabTest(HelperTest):
+    def connect(self):
+        sockets = self.home / ".xrdp"
+        sockets.mkdir()
+        self.env["XRDP_SOCKET_PATH"] = str(sockets)
+        with socket.create_server(str(sockets / f"xrdpapi_{self.display}"), family=socket.AF_UNIX) as chansrv:
+            chansrv.settimeout(TIMEOUT)
+            self.start()
+            self.channel = self.enter(chansrv.accept()[0])
+        self.channel.settimeout(TIMEOUT)
+        self.replies = self.enter(self.channel.makefile("rb"))
+        self.assertIn(b"usher", self.replies.read(21))
+        self.channel.sendall(bytes(4))
+        return self.reply()
+
+    def reply(self):
+        _, length = struct.unpack("<4sI", self.replies.read(8))
+        line, _, self.data = self.replies.read(length).partition(b"\n")
+        fields = json.loads(line)
+        self.token = fields.pop("token").encode()
+        return fields
+
+    def encode(self, kind, data=b"", **fields):
+        body = json.dumps(fields).encode() + b"\n" + data
+        return struct.pack("<H16sI", kind, self.token, len(body)) + body
+
+    def ask(self, kind, data=b"", **fields):
+        self.channel.sendall(self.encode(kind, data, **fields))
+        return self.reply()
+
+    def print(self, title, content=b"%PDF-1.7"):
+        save(io.BytesIO(content), title, self.home, self.home)
+
+    def test_uploads_stay_in_their_folder_replace_nothing_and_leave_no_parts(self):
+        self.connect()
+        (self.home / UPLOADS).mkdir()
+        (self.home / UPLOADS / "link").symlink_to(self.home / "elsewhere")
+        names = [("a.txt", "a.txt"), ("a.txt", "a (2).txt"), ("../b\n", "_b_"), ("..", "file"), ("link", "link (2)"),
+                 ("日" * 200 + ".txt", "日" * 78 + ".txt")]
+        for name, expected in names:
+            self.assertEqual(expected, self.ask(TO_HOST, expected.encode(), type="write", offset=0, name=name)["name"])
+        for last, reply in (({"type": "cancel"}, {}), ({"type": "write", "offset": 9}, {"error": "failed"})):
+            self.ask(TO_HOST, b"part", type="write", offset=0)
+            self.assertEqual(reply, self.ask(TO_HOST, **last))
+            found = {file.name: file.read_bytes() for file in (self.home / UPLOADS).iterdir() if file.exists()}
+            self.assertEqual({expected: expected.encode() for _, expected in names}, found)
+
+    def test_only_visible_files_of_the_home_folder_can_be_read(self):
+        self.connect()
+        (self.home / "work").mkdir()
+        os.mkfifo(self.home / "work/pipe")
+        for name in ("notes", ".key"):
+            (self.home / "work" / name).write_text("text")
+        self.assertEqual([{"name": "notes", "isFolder": False, "size": 4}],
+                         self.ask(FROM_HOST, type="list", path=["work"])["entries"])
+        self.ask(FROM_HOST, type="read", path=["work", "notes"], offset=1)
+        self.assertEqual(b"ext", self.data)
+        for path in (["work", ".key"], ["work", "pipe"], ["..", self.home.name, "desktop"], [f"{self.home}/desktop"]):
+            self.assertEqual({"error": "denied"}, self.ask(FROM_HOST, type="read", path=path, offset=0), path)
+
+    def test_a_request_has_only_the_effect_that_the_gateway_sees(self):
+        self.print("Salaries")
+        status = self.connect()["status"]
+        self.assertNotIn("Salaries", str(status))
+        read = {"type": "read", "path": [PRINTOUTS, "Salaries.pdf"], "offset": 0}
+        write = {"type": "write", "name": "new", "offset": 0}
+        for kind, request in ((CONTROL, read), (TO_HOST, read), (CONTROL, write), (FROM_HOST, write)):
+            self.assertEqual({"error": "failed"}, self.ask(kind, **request))
+
+        self.channel.sendall(self.encode(CONTROL, type="acknowledge") + self.encode(FROM_HOST, **read))
+        self.assertEqual({}, self.reply())
+        self.assertRaises(ConnectionResetError, self.replies.read, 1)
+
+    def test_the_socket_of_another_user_gets_nothing(self):
+        server = self.enter(socket.create_server(str(self.home / "api"), family=socket.AF_UNIX))
+        with mock.patch("os.getuid", return_value=os.getuid() + 1), self.assertLogs():
+            TabChannel(self.home / "api", self.fail).announce({})
+        self.assertEqual(b"", self.enter(server.accept()[0]).recv(1))
+
+    def test_the_user_is_told_about_a_printout_only_if_no_tab_has_seen_it(self):
+        shown = []
+        printouts = Printouts(self.home, self.home, shown.append)
+        for number, name in enumerate(("Letter.pdf", "Letter (2).pdf"), start=1):
+            self.print("Letter")
+            for path in (self.home / PRINTOUTS, self.home / PRINTOUTS / name):
+                os.utime(path, (number, number))
+            printouts.poll(0)
+            if number == 1:
+                printouts.seen_by_tab()
+            printouts.poll(TAB_TIMEOUT)
+            self.assertEqual([] if number == 1 else [SAVED], shown)
+
+    def test_the_user_is_told_about_a_failed_job(self):
+        self.script("gxmessage", "cat >message")
+        self.env["PATH"] = f"{self.home}:{self.env['PATH']}"
+        self.start()
+        self.assertRaises(ValueError, self.print, "Letter", b"plain text")
+        self.assertIn("could not be printed", self.read("message"))
