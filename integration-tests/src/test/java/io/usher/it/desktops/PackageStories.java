@@ -19,6 +19,8 @@ class PackageStories {
 
     private static final String PAM_PROGRAM = "/usr/lib/usher/lib/check-one-time-password";
     private static final String SESMAN_PROCESS = "systemctl show --value -p MainPID xrdp-sesman";
+    private static final String PRINTING =
+            "lpstat -v 2>&1; ls /usr/lib/cups/backend; grep ^usher /etc/xrdp/xrdp.ini; :";
 
     private final InstalledSite site;
 
@@ -39,20 +41,21 @@ class PackageStories {
         assertThat(host.type("dpkg --remove usher-host usher && cat /etc/pam.d/xrdp-sesman"))
                 .contains("@include common-auth")
                 .doesNotContain(PAM_PROGRAM);
-        assertSesmanIsRestored();
+        assertHostIsRestored();
 
         // Now the host is like one that joined before there was a session helper.
         assertThat(site.machines().type("h1", RELEASED_LINE)).contains("run 'usher host setup'");
-        assertSesmanIsRestored();
+        assertHostIsRestored();
         assertThat(host.type("usher host setup && " + InstalledSite.SESMAN))
                 .contains("\nDefaultWindowManager=/usr/lib/usher/lib/session/usher-session\n");
+        assertThat(host.type(PRINTING)).contains("Usher-PDF: usher:/", "usher=true");
         assertThat(host.type(SESMAN_PROCESS))
                 .as("a restart would lose the sessions")
                 .isEqualTo(sesman);
         Waiting.until("sesman has reloaded for the removal and the setup", LIMIT, () -> reloads() == reloads + 2);
 
         site.machines().type("h1", "usher host leave --yes");
-        assertSesmanIsRestored();
+        assertHostIsRestored();
         session.assertRunning();
     }
 
@@ -63,8 +66,9 @@ class PackageStories {
                         "dpkg --install usher-host.deb && usher host join " + site.newHostToken() + " --pool office");
     }
 
-    private void assertSesmanIsRestored() {
+    private void assertHostIsRestored() {
         assertThat(site.host().type(InstalledSite.SESMAN)).isEqualTo(site.originalSesman());
+        assertThat(site.host().type(PRINTING)).doesNotContain("usher");
     }
 
     private long reloads() {

@@ -2,6 +2,7 @@ package io.usher.node.command.leave;
 
 import io.usher.node.command.setup.ClonedHost;
 import io.usher.node.command.setup.MachineFolders.Service;
+import io.usher.node.command.setup.PrintQueue;
 import io.usher.node.command.setup.SesmanFiles;
 import io.usher.node.command.setup.SetupStep;
 import io.usher.node.command.setup.XrdpFiles;
@@ -31,6 +32,8 @@ public final class HostLeaveCommand extends LeaveCommand {
         List<SetupStep> steps = new ArrayList<>(List.of(stop()));
         steps.addAll(SesmanFiles.of(folders(), programs()).uninstall());
         steps.addAll(new XrdpFiles(folders(), programs()).restoreProxies());
+        steps.addAll(new XrdpFiles(folders(), programs()).removeHelperChannel());
+        steps.addAll(new PrintQueue(folders(), programs()).remove());
         steps.add(new XrdpFiles(folders(), programs()).moveBack());
         steps.add(XrdpPamFile.of(folders()).removeRule());
         // The entry in the site is that of the original.

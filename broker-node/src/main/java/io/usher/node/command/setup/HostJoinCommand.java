@@ -75,7 +75,9 @@ public final class HostJoinCommand extends JoinCommand {
         steps.addAll(SesmanFiles.of(folders, programs()).install());
         steps.add(new XrdpFiles(folders, programs()).moveAway());
         steps.addAll(new XrdpFiles(folders, programs()).disableProxies());
+        steps.addAll(new XrdpFiles(folders, programs()).allowHelperChannel());
         steps.add(XrdpPamFile.of(folders).addRule());
+        steps.add(new PrintQueue(folders, programs()).add());
         steps.add(start());
         return new SetupPlan(steps);
     }

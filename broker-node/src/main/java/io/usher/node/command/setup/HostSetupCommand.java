@@ -31,9 +31,12 @@ public final class HostSetupCommand extends SetupCommand {
     protected SetupPlan plan() {
         SesmanFiles sesman = SesmanFiles.of(folders(), programs());
         XrdpFiles xrdp = new XrdpFiles(folders(), programs());
+        PrintQueue printer = new PrintQueue(folders(), programs());
         if (undo) {
-            return new SetupPlan(Stream.concat(xrdp.restoreProxies().stream(), sesman.uninstall().stream())
-                    .toList());
+            return new SetupPlan(
+                    Stream.of(printer.remove(), xrdp.removeHelperChannel(), xrdp.restoreProxies(), sesman.uninstall())
+                            .flatMap(List::stream)
+                            .toList());
         }
         Path configuration = folders().configuration(Service.AGENT);
         if (agent().door().isEmpty()) {
@@ -48,7 +51,9 @@ public final class HostSetupCommand extends SetupCommand {
         }
         List<SetupStep> steps = new ArrayList<>(sesman.install());
         steps.addAll(xrdp.disableProxies());
+        steps.addAll(xrdp.allowHelperChannel());
         steps.add(XrdpPamFile.of(folders()).addRule());
+        steps.add(printer.add());
         return new SetupPlan(steps);
     }
 

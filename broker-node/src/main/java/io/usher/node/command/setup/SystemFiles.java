@@ -44,11 +44,15 @@ final class SystemFiles {
 
     /** The same for a file that all users must be able to read, whatever the umask. */
     static void writePublic(Path file, String text) {
+        writeWithMode(file, text, "rw-r--r--");
+    }
+
+    /** The same with permissions as {@code ls} shows them. */
+    static void writeWithMode(Path file, String text, String mode) {
         replace(
                 file,
                 text,
-                next -> Files.setPosixFilePermissions(
-                        Files.createFile(next), PosixFilePermissions.fromString("rw-r--r--")));
+                next -> Files.setPosixFilePermissions(Files.createFile(next), PosixFilePermissions.fromString(mode)));
     }
 
     private interface Creation {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * xrdp's settings on this machine. Behind an agent it listens on loopback only, so that all clients come through the
@@ -28,6 +29,9 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     /** Where the agent expects xrdp unless it is told otherwise. */
     private static final Map<String, String> BEHIND_AGENT =
             Map.of("port", "tcp://127.0.0.1:3390", "security_layer", "tls");
+
+    private static final String CHANNELS = "Channels";
+    private static final String HELPER_CHANNEL = "usher";
 
     private static final String USER = "xrdp";
     /** On Debian its members may read the key of the machine's certificate, which xrdp uses. */
@@ -146,6 +150,39 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     /** The step that undoes it, if there is anything to undo. */
     public List<SetupStep> restoreProxies() {
         return edit("enable the session types that Usher disabled", XrdpSettings::enableAll);
+    }
+
+    /** The step that lets browser tabs reach the session helper, unless the administrator has decided otherwise. */
+    List<SetupStep> allowHelperChannel() {
+        if (!Files.exists(settings()) || restrictsClipboard()) {
+            return removeHelperChannel();
+        }
+        return edit(
+                "allow the channel for files and printouts of browser tabs",
+                present -> present.get(CHANNELS, HELPER_CHANNEL).isPresent()
+                        ? present
+                        : present.override(CHANNELS, HELPER_CHANNEL, "true"));
+    }
+
+    /** The step that undoes it, if there is anything to undo. */
+    public List<SetupStep> removeHelperChannel() {
+        return edit(
+                "remove the channel for files and printouts of browser tabs",
+                present -> present.restore(CHANNELS, HELPER_CHANNEL, "true"::equals));
+    }
+
+    /** The helper's channel would be a way around such a restriction. */
+    private boolean restrictsClipboard() {
+        XrdpSettings xrdp = read(settings());
+        Path file = settings().resolveSibling("sesman.ini");
+        XrdpSettings sesman = Files.exists(file) ? read(file) : XrdpSettings.parse("");
+        return !xrdp.isTrue(CHANNELS, "cliprdr")
+                || xrdp.sections().stream()
+                        .anyMatch(type ->
+                                xrdp.get(type, "channel.cliprdr").isPresent() && !xrdp.isTrue(type, "channel.cliprdr"))
+                || Stream.of("RestrictInboundClipboard", "RestrictOutboundClipboard")
+                        .flatMap(key -> sesman.get("Security", key).stream())
+                        .anyMatch(value -> !value.matches("(?i)(none|false|no|off|0)?"));
     }
 
     private List<SetupStep> edit(String what, UnaryOperator<XrdpSettings> change) {

@@ -9,6 +9,7 @@ import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,25 @@ class XrdpFilesTest {
         assertThat(folder.resolve("etc/group")).content().contains("ssl-cert:x:108:xrdp\n");
         assertThat(machine.changes()).containsExactly("restart xrdp.service");
         assertThat(files().moveAway().isDone()).isTrue();
+    }
+
+    @Test
+    void allowsTheHelperChannelUnlessTheAdministratorRestrictsTransfers() throws IOException {
+        String open = "[Channels]\ncliprdr=true\n";
+        assertThat(List.of(
+                        "[Channels]\ncliprdr=false\n", open + "usher=false\n", open + "[Xorg]\nchannel.cliprdr=no\n"))
+                .allSatisfy(restricted -> {
+                    machine.file("etc/xrdp/xrdp.ini", restricted);
+                    assertThat(files().allowHelperChannel()).isEmpty();
+                });
+
+        machine.file("etc/xrdp/xrdp.ini", open);
+        files().allowHelperChannel().forEach(SetupStep::run);
+        assertThat(settings()).content().contains("\nusher=true\n");
+
+        machine.file("etc/xrdp/sesman.ini", "[Security]\nRestrictOutboundClipboard=file\n");
+        files().allowHelperChannel().forEach(SetupStep::run);
+        assertThat(settings()).hasContent(open);
     }
 
     @Test

@@ -12,6 +12,9 @@ import java.util.Set;
  * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives and dynamic channels.
  * Sound needs two confirmations, which read as clipboard messages without data. A printout counts as a file from the
  * host.
+ *
+ * <p>Requests to the session helper start with the type of the clipboard message that has the same effect. Its
+ * tab_channel.py relies on no allowed message starting with a zero byte or with two hexadecimal digits.
  */
 final class TransferFilter {
     private static final int X224_DATA = 0x02f0;
