@@ -172,7 +172,7 @@ async function connect(seat, logon, watch, idle) {
   };
   const onConnected = (host) => {
     makeOpaque();
-    transferFiles(host.files, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
+    transferFiles(host, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);
     watch.start(host, () => onDesktop(host));

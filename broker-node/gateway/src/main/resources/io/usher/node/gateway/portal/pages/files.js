@@ -1,8 +1,12 @@
-// Files go through the desktop's clipboard: an upload is pasted there, and what is copied there can be downloaded.
-import { element } from "./dom.js";
+/*
+ * Uploads and downloads. Where no session helper serves the home folder, an upload is pasted from the desktop's
+ * clipboard. Files that are copied there can be downloaded from any host.
+ */
 import { required } from "./elements.js";
+import { HomeFolder } from "./home-folder.js";
 import { dismiss, notify } from "./notice.js";
-import { language, text } from "./texts.js";
+import { text } from "./texts.js";
+import { LIMITS, MAX_BYTES, MAX_FILES, describe, save } from "./transfers.js";
 
 /** @typedef {{ name: string, size: number, isDirectory?: boolean }} RemoteFile */
 /** @typedef {{ fileIndex: number, bytesTransferred: number }} Progress */
@@ -16,19 +20,14 @@ import { language, text } from "./texts.js";
  */
 /** @typedef {{ files: (File | RemoteFile)[], moved: number[], label: string, isUpload: boolean }} Transfer */
 
-// A download is in the browser's memory until it is complete.
-const MAX_BYTES = 500_000_000;
-const MAX_FILES = 100;
-const LIMITS = {
-  count: MAX_FILES,
-  size: new Intl.NumberFormat(language, { style: "unit", unit: "megabyte" }).format(MAX_BYTES / 1e6)
-};
 const TOPIC = "files";
 
 /** @type {{ provider: Provider, obstacle: { upload?: string, download?: string }, onClipboard(): void } | undefined} */
 let connection;
 /** @type {Transfer | undefined} */
 let transfer;
+/** @type {HomeFolder | undefined} */
+let home;
 
 export function setUpFiles() {
   const picker = /** @type {HTMLInputElement} */ (required("picker"));
@@ -60,17 +59,18 @@ export function setUpFiles() {
 
 /**
  * Transfers files over a connection until it ends.
- * @param {Provider} provider
+ * @param {{ files: Provider, helperChannel: import("./session-helper.js").Channel }} host
  * @param {{ blocked: string[], hasFuse: boolean, onClipboard(): void }} terms the last is called when the desktop's
  *   clipboard has got files
  * @param {AbortSignal} ended
  */
-export function transferFiles(provider, { blocked, hasFuse, onClipboard }, ended) {
+export function transferFiles({ files: provider, helperChannel }, { blocked, hasFuse, onClipboard }, ended) {
   /** @param {string} direction */
   const isBlocked = (direction) => blocked.some((transfer) => transfer.endsWith(direction));
   const upload = isBlocked("to_host") ? "uploadBlocked" : hasFuse ? undefined : "noFuse";
   const download = isBlocked("from_host") ? "downloadBlocked" : undefined;
   connection = { provider, obstacle: { upload, download }, onClipboard };
+  home = new HomeFolder(helperChannel, !download, ended);
   listen(provider);
   ended.addEventListener("abort", () => {
     connection = undefined;
@@ -84,6 +84,11 @@ export function transferFiles(provider, { blocked, hasFuse, onClipboard }, ended
 
 /** Whether connecting again would break a transfer. */
 export function isTransferring() {
+  return isUsingClipboard() || Boolean(home?.isBusy);
+}
+
+/** Whether changing the desktop's clipboard would break a transfer. */
+export function isUsingClipboard() {
   return transfer !== undefined;
 }
 
@@ -115,6 +120,9 @@ function refuse(message) {
 
 function isPossible() {
   const obstacle = transfer?.moved.length ? "transferRunning" : connection?.obstacle.upload;
+  if (obstacle === "noFuse" && home?.isAvailable) {
+    return true;
+  }
   if (obstacle) {
     refuse(text(obstacle));
   }
@@ -130,14 +138,13 @@ function isWithinLimits(files) {
   return !large && files.length <= MAX_FILES;
 }
 
-/** @param {(File | RemoteFile)[]} files */
-function describe(files) {
-  return { name: files.length === 1 ? files[0].name : text("fileCount", { count: files.length }) };
-}
-
 /** @param {File[]} files */
 function upload(files) {
   if (files.length === 0 || !isPossible() || !isWithinLimits(files)) {
+    return;
+  }
+  if (home?.isAvailable) {
+    home.upload(files);
     return;
   }
   // The client takes no second upload while the first has not been pasted.
@@ -198,9 +205,7 @@ async function download(files) {
       fail();
       return;
     }
-    const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
-    element("a", { href, download: file.name }).click();
-    URL.revokeObjectURL(href);
+    save(content, file.name);
   }
   transfer = undefined;
   dismiss(TOPIC);

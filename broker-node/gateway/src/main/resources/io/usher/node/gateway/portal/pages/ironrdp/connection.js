@@ -6,6 +6,7 @@ import { nextSocket } from "../socket.js";
 import { play } from "../speaker.js";
 import { provideSocket } from "./client-socket.js";
 import { client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
+import { requestHelperChannel } from "./helper-channel.js";
 import { HostStream } from "./host-stream.js";
 import { ironRdp } from "./library.js";
 import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
@@ -17,6 +18,7 @@ import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
  * @typedef {object} Connection
  * @property {HTMLCanvasElement} canvas
  * @property {import("../files.js").Provider} files
+ * @property {import("../session-helper.js").Channel} helperChannel
  * @property {Promise<void>} painted
  * @property {Promise<void>} clipboardReady
  * @property {AbortSignal} ended
@@ -73,6 +75,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   /** @type {Promise<void>} */
   const clipboardReady = new Promise((resolve) => onClipboardReady = resolve);
   const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder });
+  requestHelperChannel(socket);
   const malformed = provideSocket(socket, stream, end.signal);
   const config = configure(socket.url, launch, size, end.signal);
   // The client would find out by polling that its socket is open.
@@ -80,7 +83,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     const painted = awaitPicture(canvas, end.signal);
     // xrdp discards input until it has reached the desktop.
     painted.then(() => end.signal.aborted || heldInput.takeReleases().forEach(send));
-    onConnected({ ...connection, painted, clipboardReady });
+    onConnected({ ...connection, painted, clipboardReady, helperChannel: stream.helperChannel });
   }));
   const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
   // Before the shutdown, which would make an interrupted transfer look like a failed one.
@@ -102,6 +105,8 @@ function configure(url, launch, size, ended) {
   return client.configBuilder()
     .withUsername("user").withPassword("none").withDestination("host")
     .withProxyAddress(url).withAuthToken(launch).withDesktopSize(size)
+    // See helper-channel.js.
+    .withExtension(ironRdp.displayControl(true))
     .withExtension(ironRdp.enableCredssp(false)).withExtension(ironRdp.outboundMessageSizeLimit(32_768))
     .withExtension(ironRdp.printerName(PRINTER_NAME)).withExtension(ironRdp.printerDriverName(PRINTER_DRIVER))
     .withExtension(ironRdp.printJobStreamCallbacks(collectPrintJobs(ended, offerPrintout, refusePrintout)))

@@ -2,6 +2,7 @@
 import { TPKT, join, littleEndian } from "./bytes.js";
 import { FrameAcks } from "./frame-acks.js";
 import { BITMAP, Graphics } from "./graphics.js";
+import { HelperChannel } from "./helper-channel.js";
 import {
   ChannelWriter, IO_CHANNEL, PacketSplitter, UpdateAssembler, channelChunk, channelData, updatePackets
 } from "./packets.js";
@@ -41,6 +42,7 @@ export class HostStream {
   constructor({ send, play, onClipboardReady, canvas, decoder }) {
     this.#writer = new ChannelWriter(send);
     this.#sound = new SoundChannel(this.#writer, play);
+    this.helperChannel = new HelperChannel(this.#writer);
     this.#acks = new FrameAcks(this.#writer);
     this.#graphics = new Graphics(canvas, this.#acks, decoder);
     this.#onClipboardReady = onClipboardReady;
@@ -80,7 +82,7 @@ export class HostStream {
       } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === UPDATE && data[DATA_HEADER] === BITMAP) {
         return this.#onUpdate({ code: BITMAP, data: data.subarray(DATA_HEADER) });
       }
-    } else if (this.#sound.take(packet)) {
+    } else if (this.helperChannel.take(packet) || this.#sound.take(packet)) {
       return [];
     } else if (isMonitorReady(packet)) {
       this.#onClipboardReady();

@@ -37,6 +37,7 @@ import "../rdp/iron-remote-desktop.js";
  *   Backend: { ClipboardData: new () => ClipboardData, DeviceEvent: Record<string, (...values: number[]) => unknown> },
  *   RdpFileTransferProvider: new () => { setSession(session: Session): void },
  *   init(logLevel: string): Promise<void>,
+ *   displayControl(isOn: boolean): object,
  *   enableCredssp(isOn: boolean): object,
  *   outboundMessageSizeLimit(bytes: number): object,
  *   printerName(name: string): object,
