@@ -5,7 +5,7 @@
 
 /** Part of Windows since Windows 10 and Server 2016. The client's default driver produces PostScript. */
 export const PRINTER_DRIVER = "Microsoft Print to PDF";
-export const PRINTER_NAME = "Usher PDF";
+export const PRINTER_NAME = "Usher-PDF";
 
 // For all open jobs together. It equals the client's limit for one job.
 const MAX_BYTES = 128 << 20;
