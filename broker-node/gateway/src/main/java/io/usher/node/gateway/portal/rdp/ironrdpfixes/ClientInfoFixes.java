@@ -17,16 +17,16 @@ public final class ClientInfoFixes {
     private ClientInfoFixes() {}
 
     /**
-     * IronRDP forbids sound because it plays none, but the page does. xrdp ignores the flag. This can go when the web
-     * client has a backend for sound.
+     * Defect: IronRDP forbids sound because it plays none, but the page does. xrdp ignores the flag. Remove when the
+     * web client has a backend for sound.
      */
     public static int allowSound(int flags) {
         return flags & ~INFO_NOAUDIOPLAYBACK;
     }
 
     /**
-     * IronRDP always sends 127.0.0.1. This has to stay even if it gets an option: hosts log the address, so a browser
-     * must not choose it.
+     * Defect: IronRDP always sends 127.0.0.1. This has to stay even if it gets an option: hosts log the address, so a
+     * browser must not choose it.
      */
     public static Buffer withAddress(Buffer extendedInfo, InetAddress client) {
         // The scope of an IPv6 address means nothing to the host, and would exceed the field's 80 bytes.
@@ -39,7 +39,7 @@ public final class ClientInfoFixes {
                 .appendBytes(extendedInfo.getBytes(directory(extendedInfo), extendedInfo.length()));
     }
 
-    /** IronRDP always sends UTC. This can go when its web client sends the browser's time zone. */
+    /** Defect: IronRDP always sends UTC. Remove when its web client sends the browser's time zone. */
     public static void setTimeZone(Buffer extendedInfo, ZonedDateTime now) {
         int directory = directory(extendedInfo);
         int start = directory + 2 + extendedInfo.getUnsignedShortLE(directory);

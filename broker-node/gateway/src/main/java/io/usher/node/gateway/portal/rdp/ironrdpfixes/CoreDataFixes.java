@@ -12,16 +12,16 @@ public final class CoreDataFixes {
     private CoreDataFixes() {}
 
     /**
-     * IronRDP always sends layout 0, which leaves the choice to the host. This can go when its web client has an option
-     * for the layout (IronRDP issue 327).
+     * Defect: IronRDP always sends layout 0, which leaves the choice to the host. Remove when its web client has an
+     * option for the layout (IronRDP issue 327).
      */
     public static void setKeyboardLayout(Buffer core, int layout) {
         core.setIntLE(KEYBOARD_LAYOUT, layout);
     }
 
     /**
-     * IronRDP always asks for 16-bit colour, at which xrdp does not use RemoteFX. This can go when its web client asks
-     * for 32 bits, or has an option for the depth.
+     * Defect: IronRDP always asks for 16-bit colour, at which xrdp does not use RemoteFX. Remove when its web client
+     * asks for 32 bits, or has an option for the depth.
      */
     public static void request32BitColour(Buffer core) {
         core.setUnsignedShortLE(HIGH_COLOUR_DEPTH, 24)

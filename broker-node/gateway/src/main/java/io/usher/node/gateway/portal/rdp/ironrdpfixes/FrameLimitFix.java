@@ -4,8 +4,8 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Objects;
 
 /**
- * IronRDP allows twenty unacknowledged frames (IronRDP issue 447), which delays the echo of a key by seconds on a slow
- * line. This can go when its web client has an option for the limit.
+ * Defect: IronRDP allows twenty unacknowledged frames (IronRDP issue 447), which delays the echo of a key by seconds on
+ * a slow line. Remove when its web client has an option for the limit.
  */
 public final class FrameLimitFix {
     /** With two, the host would spend much of each round trip waiting. */
