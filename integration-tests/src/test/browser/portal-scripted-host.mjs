@@ -124,7 +124,7 @@ async function refusals(page) {
 
 async function printing(page) {
   const pdf = Buffer.from(`%PDF-1.7\n${Array.from({ length: 20_000 }, (line, number) => `%${number}\n`).join("")}`);
-  await step("a print job arrives as a PDF, although uploads are blocked; one that is cut off is reported", async () => {
+  await step("a print job arrives as a PDF while uploads are blocked, and one that is cut off fails", async () => {
     await usherText("resource", "update", "windows", "--block-transfer=files-to-host");
     await page.reload();
     const connection = await showScreen(page, await host.nextLogon(), packets.logonNotification());
