@@ -1,0 +1,27 @@
+/*
+ * Tells from a host's capabilities which text it can take, since RDP has no field for a server's name or version.
+ *
+ * Defect: xrdp 0.9 and 0.10.1 announce Unicode key events, but drop characters that the keyboard layout lacks. xrdp 0.9
+ * also discards clipboard text that has a surrogate pair.
+ * Remove when no supported xrdp does either.
+ */
+
+/** @typedef {"xrdp-0.9" | "xrdp" | "other"} HostKind */
+
+/** The GUID of xrdp's own JPEG codec, which it always lists. */
+const XRDP_CODEC = [0xe6, 0x4c, 0xaf, 0x1b, 0xed, 0x9e, 0x0c, 0x43, 0x86, 0x9a, 0xcb, 0x8b, 0x37, 0xb6, 0x62, 0x37];
+/** Type and length of the Large Pointer capability set, which xrdp has since 0.10. */
+const LARGE_POINTER = [0x1b, 0, 6, 0];
+
+/**
+ * @param {Uint8Array} pdu the host's Demand Active PDU
+ * @returns {HostKind}
+ */
+export function hostKind(pdu) {
+  /** @param {number[]} bytes */
+  const has = (bytes) => pdu.some((first, start) => bytes.every((byte, at) => pdu[start + at] === byte));
+  if (!has(XRDP_CODEC)) {
+    return "other";
+  }
+  return has(LARGE_POINTER) ? "xrdp" : "xrdp-0.9";
+}
