@@ -10,6 +10,7 @@ import { requestHelperChannel } from "./helper-channel.js";
 import { HostStream } from "./host-stream.js";
 import { ironRdp } from "./library.js";
 import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
+import { RemoteText } from "./remote-text.js";
 
 /** @typedef {import("./library.js").Session} Session */
 /** @typedef {import("./library.js").Size} Size */
@@ -19,6 +20,7 @@ import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
  * @property {HTMLCanvasElement} canvas
  * @property {import("../files.js").Provider} files
  * @property {import("../session-helper.js").Channel} helperChannel
+ * @property {RemoteText} text
  * @property {Promise<void>} painted
  * @property {Promise<void>} clipboardReady
  * @property {AbortSignal} ended
@@ -66,7 +68,8 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   await clipboardSetUp;
   const end = new AbortController();
   const canvas = /** @type {HTMLCanvasElement} */ (view.shadowRoot?.querySelector("canvas"));
-  const connection = { files: client.enableFileTransfer(new Files()), canvas, ended: end.signal };
+  const text = new RemoteText(ironRdp.Backend);
+  const connection = { files: client.enableFileTransfer(new Files()), canvas, text, ended: end.signal };
   const onHost = (/** @type {object} */ host) => Object.assign(connection, host);
   const { socket, opened, ended } = nextSocket(keyboard, onHost, isReplaceable);
   /** @param {Uint8Array<ArrayBuffer>} packet */
@@ -74,7 +77,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   let onClipboardReady = () => {};
   /** @type {Promise<void>} */
   const clipboardReady = new Promise((resolve) => onClipboardReady = resolve);
-  const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder });
+  const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder, text });
   requestHelperChannel(socket);
   const malformed = provideSocket(socket, stream, end.signal);
   const config = configure(socket.url, launch, size, end.signal);

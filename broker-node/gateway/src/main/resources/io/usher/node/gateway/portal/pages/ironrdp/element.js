@@ -3,6 +3,7 @@ import { pause } from "../api.js";
 import { required } from "../elements.js";
 import { HeldInput } from "./held-input.js";
 import { ironRdp } from "./library.js";
+import { observeSessions } from "./remote-text.js";
 import { loadDecoder } from "./remotefx.js";
 
 // Enough for a browser without a permission for the clipboard, in which the element tries to read it instead.
@@ -37,7 +38,8 @@ function createClient() {
   const { Backend } = ironRdp;
   view.setAttribute("scale", "fit");
   view.setAttribute("flexcenter", "true");
-  Object.assign(view, { module: { ...Backend, DeviceEvent: heldInput.observe(Backend.DeviceEvent) } });
+  const SessionBuilder = observeSessions(Backend.SessionBuilder);
+  Object.assign(view, { module: { ...Backend, SessionBuilder, DeviceEvent: heldInput.observe(Backend.DeviceEvent) } });
   const ready = new Promise((resolve) => view.addEventListener("ready", (event) => {
     const created = /** @type {CustomEvent} */ (event).detail.irgUserInteraction;
     created.setEnableAutoClipboard(followsClipboard);

@@ -26,6 +26,7 @@ const DATA_HEADER = 18;
  * @property {() => void} onClipboardReady
  * @property {HTMLCanvasElement} canvas
  * @property {import("./remotefx.js").RemoteFxDecoder} [decoder]
+ * @property {import("./remote-text.js").RemoteText} [text]
  */
 
 /** The stream of one connection. */
@@ -36,15 +37,17 @@ export class HostStream {
   #sound;
   #acks;
   #graphics;
+  #text;
   #onClipboardReady;
 
   /** @param {Outputs} outputs */
-  constructor({ send, play, onClipboardReady, canvas, decoder }) {
+  constructor({ send, play, onClipboardReady, canvas, decoder, text }) {
     this.#writer = new ChannelWriter(send);
     this.#sound = new SoundChannel(this.#writer, play);
     this.helperChannel = new HelperChannel(this.#writer);
     this.#acks = new FrameAcks(this.#writer);
     this.#graphics = new Graphics(canvas, this.#acks, decoder);
+    this.#text = text;
     this.#onClipboardReady = onClipboardReady;
   }
 
@@ -79,6 +82,7 @@ export class HostStream {
       const { data } = sent;
       if (littleEndian(data, 2) === DEMAND_ACTIVE) {
         this.#acks.activate(data.slice(SHARE_ID, SHARE_ID + 4));
+        this.#text?.activate(data);
       } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === UPDATE && data[DATA_HEADER] === BITMAP) {
         return this.#onUpdate({ code: BITMAP, data: data.subarray(DATA_HEADER) });
       }
@@ -87,6 +91,7 @@ export class HostStream {
     } else if (isMonitorReady(packet)) {
       this.#onClipboardReady();
     }
+    this.#text?.observe(packet);
     return [packet];
   }
 }

@@ -34,7 +34,11 @@ import "../rdp/iron-remote-desktop.js";
 
 /**
  * @type {{
- *   Backend: { ClipboardData: new () => ClipboardData, DeviceEvent: Record<string, (...values: number[]) => unknown> },
+ *   Backend: {
+ *     ClipboardData: new () => ClipboardData,
+ *     DeviceEvent: Record<string, (...values: number[]) => unknown>,
+ *     SessionBuilder: new () => object
+ *   },
  *   RdpFileTransferProvider: new () => { setSession(session: Session): void },
  *   init(logLevel: string): Promise<void>,
  *   displayControl(isOn: boolean): object,
