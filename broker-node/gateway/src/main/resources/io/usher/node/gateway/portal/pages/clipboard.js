@@ -2,10 +2,12 @@
  * The clipboard where the page may not read it at will: in Firefox, and in Chromium until the user allows that. Pasting
  * and copying by key need no permission. Otherwise the RDP client keeps both clipboards in step by itself.
  */
+import { pause } from "./api.js";
 import { required } from "./elements.js";
-import { isTransferring } from "./files.js";
+import { isUsingClipboard } from "./files.js";
 import { dismiss, notify } from "./notice.js";
 import { text } from "./texts.js";
+import { inOrder, restoreClipboard } from "./typing.js";
 
 /**
  * @typedef {object} Screen
@@ -39,7 +41,7 @@ export function setUpClipboard(screen) {
     isDesktopNewer = false;
   });
   addEventListener("keydown", (event) => {
-    if (!screen.followsClipboard && screen.hasFocus() && isPaste(event) && !isDesktopNewer && !isTransferring()) {
+    if (!screen.followsClipboard && screen.hasFocus() && isPaste(event) && !isDesktopNewer && !isUsingClipboard()) {
       // The client would keep the browser from pasting.
       event.stopPropagation();
       pasteNext(screen, event);
@@ -71,8 +73,10 @@ function pasteNext(screen, { code, shiftKey, ctrlKey, metaKey }) {
     pasted = event.clipboardData?.getData("text/plain");
   }, { signal: done.signal });
   // The browser pastes, if it has anything to paste, before it runs the next task.
-  setTimeout(async () => {
-    done.abort();
+  const hasPasted = pause(0).then(() => done.abort());
+  restoreClipboard();
+  inOrder(async () => {
+    await hasPasted;
     if (pasted && pasted !== sent) {
       sent = pasted;
       await screen.setClipboard(pasted);

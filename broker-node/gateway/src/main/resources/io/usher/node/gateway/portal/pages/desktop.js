@@ -12,14 +12,17 @@ import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
 import { obtainSeat, settledState } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
+import { offerLogOff } from "./log-off.js";
 import { Logon, OTHER_HOST } from "./logon.js";
 import { FOR_A_PASSWORD, attemptLogon } from "./logon-attempt.js";
 import { Opening } from "./opening.js";
+import { showQuality } from "./quality.js";
 import { FINAL, Retries, whyTheHostClosed } from "./reconnect.js";
 import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
 import { problem, text, translatePage } from "./texts.js";
 import { setUpToolbar } from "./toolbar.js";
+import { typeOver } from "./typing.js";
 
 // Reasons for which a Remote Desktop program gets further than the browser.
 const FOR_A_PROGRAM = [
@@ -168,11 +171,14 @@ async function connect(seat, logon, watch, idle) {
       opening = Opening.ofLink(link);
     };
     awaitReplacement(painted).then(() => isShown() && reveal());
+    offerLogOff(seat.session, connection.signal, screen.focusScreen);
+    showQuality(connection.signal);
     setTimeout(onChange, LOGON);
   };
   const onConnected = (host) => {
     makeOpaque();
     transferFiles(host, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
+    typeOver(host.text, blocked, host.ended);
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);
     watch.start(host, () => onDesktop(host));

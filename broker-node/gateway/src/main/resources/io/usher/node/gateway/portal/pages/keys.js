@@ -1,13 +1,14 @@
 // Keys that the browser or the device keeps for itself, and the keyboard of a phone or tablet.
 import { element } from "./dom.js";
 import { required } from "./elements.js";
+import { setUpInputMethod } from "./input-method.js";
 import { text } from "./texts.js";
+import { inOrder, typeText } from "./typing.js";
 
 /**
  * @typedef {object} Screen
  * @property {() => void} focusScreen
  * @property {(codes: string[]) => void} press
- * @property {(text: string) => Promise<void>} setClipboard
  */
 
 /** @type {Record<string, string[]>} */
@@ -21,13 +22,6 @@ const SPECIAL = {
   "Windows": ["MetaLeft"],
   "Esc": ["Escape"],
   "Tab": ["Tab"]
-};
-
-// The keys of a US keyboard other than letters, with their characters without and with Shift.
-const US = {
-  Digit1: "1!", Digit2: "2@", Digit3: "3#", Digit4: "4$", Digit5: "5%", Digit6: "6^", Digit7: "7&", Digit8: "8*",
-  Digit9: "9(", Digit0: "0)", Minus: "-_", Equal: "=+", BracketLeft: "[{", BracketRight: "]}", Backslash: "\\|",
-  Semicolon: ";:", Quote: "'\"", Backquote: "`~", Comma: ",<", Period: ".>", Slash: "/?", Space: " ", Enter: "\n"
 };
 
 // What the field of the touch keyboard starts with, since Backspace in an empty field is not reported.
@@ -46,6 +40,7 @@ export function setUpKeys(screen) {
   }));
   askBeforeKeysClose();
   setUpTouchKeyboard(screen);
+  setUpInputMethod();
 }
 
 /** Ctrl+W is meant for a window of the desktop. Links and the tab's own close button need no question. */
@@ -68,7 +63,6 @@ function setUpTouchKeyboard(screen) {
   const field = /** @type {HTMLTextAreaElement} */ (required("typed"));
   const layout = /** @type {HTMLSelectElement} */ (required("keyboard"));
   let known = FILLER;
-  let typing = Promise.resolve();
   required("touch-keyboard").hidden = navigator.maxTouchPoints === 0;
   required("touch-keyboard").addEventListener("click", () => {
     layout.value = "en-US";
@@ -81,32 +75,9 @@ function setUpTouchKeyboard(screen) {
     known = field.value;
     const differs = before.findIndex((character, at) => character !== after[at]);
     const same = differs < 0 ? before.length : differs;
-    typing = typing.then(() => type(screen, before.length - same, after.slice(same)));
+    before.slice(same).forEach(() => inOrder(() => screen.press(["Backspace"])));
+    if (after.length > same) {
+      typeText(after.slice(same).join(""));
+    }
   });
-}
-
-/** @type {(screen: Screen, deleted: number, characters: string[]) => Promise<void>} */
-async function type(screen, deleted, characters) {
-  for (let left = deleted; left > 0; left--) {
-    screen.press(["Backspace"]);
-  }
-  const keys = characters.map(keysFor);
-  if (keys.every((codes) => codes.length > 0)) {
-    keys.forEach((codes) => screen.press(codes));
-  } else {
-    await screen.setClipboard(characters.join(""));
-    screen.press(["ControlLeft", "KeyV"]);
-  }
-}
-
-/**
- * Returns no keys for a character that a US keyboard lacks.
- * @param {string} character
- */
-function keysFor(character) {
-  if (/^[a-zA-Z]$/.test(character)) {
-    return [...character < "a" ? ["ShiftLeft"] : [], `Key${character.toUpperCase()}`];
-  }
-  const [code, characters] = Object.entries(US).find(([, both]) => both.includes(character)) ?? [];
-  return code ? [...characters?.startsWith(character) ? [] : ["ShiftLeft"], code] : [];
 }

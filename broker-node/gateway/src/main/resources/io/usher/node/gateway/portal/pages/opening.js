@@ -5,6 +5,7 @@ import { CRASHED, restartClient } from "./ironrdp/crash.js";
 import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { IDLE } from "./idle.js";
+import { hasLoggedOff } from "./log-off.js";
 import { KEPT } from "./logon.js";
 import { LAUNCH_FAILED } from "./logon-watch.js";
 import { problem, text } from "./texts.js";
@@ -45,6 +46,7 @@ export class Opening {
    */
   #running = [];
   #hasFailed = false;
+  #isNewSession = false;
   /** @type {Seat | undefined} */
   #seat;
   /** @type {import("./logon-watch.js").LogonWatch | undefined} */
@@ -90,8 +92,9 @@ export class Opening {
     this.#showTitle();
   }
 
-  /** @param {{ session: string, fence: string }} seat */
-  assigned({ session, fence }) {
+  /** @param {{ session: string, fence: string, isNew?: boolean }} seat */
+  assigned({ session, fence, isNew = false }) {
+    this.#isNewSession = isNew;
     this.#assignedSession = session;
     if (!this.#target.reconnect) {
       this.#target.fence = fence;
@@ -202,6 +205,9 @@ export class Opening {
 
   /** @param {string} reason */
   #explain(reason) {
+    if (GONE.includes(reason) && hasLoggedOff(this.#assignedSession)) {
+      return [text("loggedOff"), text("applicationsClosed"), text("startAgain")];
+    }
     if (reason.startsWith(KEPT)) {
       return [text("sessionKept"), problem(reason.slice(KEPT.length)), text("tryAgain")];
     }
@@ -234,7 +240,8 @@ export class Opening {
     }
     if (failedFence && failedFence === this.#target.fence && !this.#hasFailed) {
       this.#hasFailed = true;
-      required("failure").hidden = false;
+      // A session in which nothing has run ends now, and the page reports the failure as the reason for that.
+      required("failure").hidden = this.#isNewSession && this.#running.length === 0;
       showMessage(required("failure-text"), `${this.#failure()} ${text("launchFailedAdvice")}`);
       this.#showTitle();
     }
