@@ -38,6 +38,11 @@ public interface ConnectionListener {
     /** A session host on the route has answered. */
     default void answered() {}
 
+    /** Whether the client is a portal, whose handshake is known to be short. */
+    default boolean isPortal() {
+        return false;
+    }
+
     /** The session host has got past TLS and NLA, so the client shows a logon window or a desktop. */
     default void showsScreen() {}
 

@@ -121,6 +121,11 @@ public final class HostRouter implements Router {
         }
 
         @Override
+        public boolean isPortal() {
+            return own.isPortal();
+        }
+
+        @Override
         public void showsScreen() {
             own.showsScreen();
         }

@@ -14,7 +14,10 @@ final class ScreenWatch extends ChannelDuplexHandler {
     static final int HANDSHAKE_BYTES = 16 << 10;
 
     /** Negotiation takes one, TLS two or three, and NLA two to five. */
-    static final int HANDSHAKE_ROUND_TRIPS = 10;
+    private static final int HANDSHAKE_ROUND_TRIPS = 10;
+
+    /** A portal's NLA takes at most two. Its whole logon can take fewer than the handshake of another client. */
+    private static final int PORTAL_HANDSHAKE_ROUND_TRIPS = 6;
 
     private final ConnectionListener listener;
     private long bytes;
@@ -37,7 +40,8 @@ final class ScreenWatch extends ChannelDuplexHandler {
         roundTrips += awaitsAnswer ? 1 : 0;
         awaitsAnswer = false;
         context.fireChannelRead(message);
-        if (bytes > HANDSHAKE_BYTES || roundTrips > HANDSHAKE_ROUND_TRIPS) {
+        int maxRoundTrips = listener.isPortal() ? PORTAL_HANDSHAKE_ROUND_TRIPS : HANDSHAKE_ROUND_TRIPS;
+        if (bytes > HANDSHAKE_BYTES || roundTrips > maxRoundTrips) {
             context.pipeline().remove(this);
             listener.showsScreen();
         }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScreenWatchTest implements ConnectionListener {
     private final EmbeddedChannel host = new EmbeddedChannel(new ScreenWatch(this));
     private int screens;
+    private boolean isPortal;
 
     @Test
     void reportsOnceThatTheHostHasSentMoreThanAHandshake() {
@@ -21,9 +24,11 @@ class ScreenWatchTest implements ConnectionListener {
         assertThat(screens).isOne();
     }
 
-    @Test
-    void countsRoundTripsAndNotPackets() {
-        for (int trip = 0; trip <= ScreenWatch.HANDSHAKE_ROUND_TRIPS; trip++) {
+    @ParameterizedTest
+    @CsvSource({"false, 10", "true, 6"})
+    void countsRoundTripsAndNotPackets(boolean portal, int handshake) {
+        isPortal = portal;
+        for (int trip = 0; trip <= handshake; trip++) {
             assertThat(screens).isZero();
             host.writeOutbound(Unpooled.wrappedBuffer(new byte[1]));
             answer(1);
@@ -35,6 +40,11 @@ class ScreenWatchTest implements ConnectionListener {
 
     private void answer(int bytes) {
         host.writeInbound(Unpooled.wrappedBuffer(new byte[bytes]));
+    }
+
+    @Override
+    public boolean isPortal() {
+        return isPortal;
     }
 
     @Override

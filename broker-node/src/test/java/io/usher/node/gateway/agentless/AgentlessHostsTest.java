@@ -11,7 +11,6 @@ import io.usher.node.config.Address;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PublishedPort;
 import io.usher.node.gateway.process.GatewayProcess;
-import io.usher.node.rdp.SimulatedSessionHost;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.AddHostRequest;
@@ -29,6 +28,11 @@ import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.Site;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateSiteRequest;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,20 +58,26 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentlessHostsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
+    private static final int SCREEN_BYTES = 20_000;
 
     @TempDir
     private Path directory;
 
     private Address address;
     private LoneBroker broker;
-    private SimulatedSessionHost machine;
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    private NetServer machine;
 
     @BeforeEach
     void publishAMachineOnWhichNothingIsInstalled() throws Exception {
         ServerConfig site = LoneBroker.config(directory, LoneBroker.freePorts(), true);
         address = site.api().listen();
         broker = LoneBroker.startServing(site);
-        machine = SimulatedSessionHost.start();
+        machine = vertx.createNetServer()
+                .connectHandler(AgentlessHostsTest::serve)
+                .listen(0, "127.0.0.1")
+                .await();
         PoolServiceGrpc.newBlockingStub(broker.api())
                 .createPool(CreatePoolRequest.newBuilder().setPoolId("old").build());
         ResourceServiceGrpc.newBlockingStub(broker.api())
@@ -82,14 +92,18 @@ class AgentlessHostsTest {
                         .setHostId("win7")
                         .setHost(Host.newBuilder()
                                 .setPool("pools/old")
-                                .setAgentlessAddress(
-                                        "127.0.0.1:" + machine.address().getPort()))
+                                .setAgentlessAddress("127.0.0.1:" + machine.actualPort()))
                         .build());
+    }
+
+    private static void serve(NetSocket client) {
+        client.handler(first -> client.handler(logon -> client.write(Buffer.buffer(new byte[SCREEN_BYTES])))
+                .write(Buffer.buffer(CONFIRM)));
     }
 
     @AfterEach
     void stop() {
-        machine.close();
+        vertx.close().await();
         broker.close();
     }
 
@@ -153,7 +167,7 @@ class AgentlessHostsTest {
             awaitHostAt(place);
             assertThat(gateway.addresses()).hasSize(1);
 
-            machine.close();
+            machine.close().await();
 
             await().atMost(TIMEOUT).until(() -> host().getState() == Host.State.STATE_LOST);
         }
@@ -205,7 +219,7 @@ class AgentlessHostsTest {
                 LogThreshold.WARN));
     }
 
-    /** Returns when the machine has answered the client's first packet. */
+    /** Returns when the machine has sent its screen. */
     private static Socket connect(GatewayProcess gateway) throws IOException {
         Socket client = new Socket(
                 InetAddress.getLoopbackAddress(), gateway.addresses().get(0).getPort());
@@ -214,7 +228,9 @@ class AgentlessHostsTest {
         int length = 11 + rest.length() / 2;
         client.getOutputStream()
                 .write(HexFormat.of().parseHex(String.format("0300%04x%02xe00000000000%s", length, length - 5, rest)));
-        new DataInputStream(client.getInputStream()).readFully(new byte[19]);
+        new DataInputStream(client.getInputStream()).readFully(new byte[CONFIRM.length]);
+        client.getOutputStream().write(0);
+        new DataInputStream(client.getInputStream()).readFully(new byte[SCREEN_BYTES]);
         return client;
     }
 }

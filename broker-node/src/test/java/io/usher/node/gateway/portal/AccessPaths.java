@@ -179,7 +179,7 @@ final class AccessPaths implements AutoCloseable {
         return Optional.of(new Connection(CompletableFuture.runAsync(drain, readers)));
     }
 
-    private Optional<JsonObject> post(Way way, String route, JsonObject body) throws Exception {
+    Optional<JsonObject> post(Way way, String route, JsonObject body) throws Exception {
         HttpResponse<String> response = send(way, route, body);
         assertThat(response.statusCode()).as(response.body()).isIn(200, 401, 403, 404, 409);
         return response.statusCode() == 200 ? Optional.of(new JsonObject(response.body())) : Optional.empty();

@@ -49,7 +49,7 @@ import java.util.concurrent.CompletionStage;
 
 /** A real agent and RDP listener before a server that stops after TLS. Users give no input, and agree to any help. */
 final class ScriptedHost implements AutoCloseable {
-    private static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
+    static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
     private static final AgentSettings.Timing TIMING = new AgentSettings.Timing(
             Duration.ofMillis(200), Duration.ofSeconds(4), Duration.ofMinutes(1), Duration.ofMillis(500));
 

@@ -2,6 +2,7 @@ package io.usher.node.gateway.agentless;
 
 import io.usher.client.SiteClient;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.pool.PoolId;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
@@ -42,6 +43,8 @@ record AgentlessHostQuery(SiteClient brokers) {
                 host.getAgentlessAddress(),
                 Optional.of(host.getEndpoint()).filter(endpoint -> host.getState() == Host.State.STATE_UP),
                 listed.getSessionsList().stream()
+                        // A client that has not authenticated has no session for another gateway to take over.
+                        .filter(session -> !session.getHostKey().startsWith(InventoryEntry.ARRIVING_KEY))
                         .collect(Collectors.toMap(KnownSession::getHostKey, KnownSession::getUser)),
                 Optional.of(host.getTrust()).filter(trust -> listed.getVerifyIdentity()));
     }

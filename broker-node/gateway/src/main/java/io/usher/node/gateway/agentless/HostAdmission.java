@@ -34,8 +34,8 @@ record HostAdmission(Agent agent, ProxiedSessions sessions, IdentityCheck identi
     private Admission admission(Entry.Granted granted, Verdict verdict) {
         boolean isPortal = takePortalLogon.test("sessions/" + granted.session());
         boolean isTrusted = verdict == Verdict.VERDICT_TRUSTED;
-        TrackedConnection connection = new TrackedConnection(agent, sessions, identity, granted, isTrusted);
-        agent.clients().connected(granted.session()).thenRun(connection::closeUnlessAnswered);
+        TrackedConnection connection = new TrackedConnection(this, granted, isTrusted, isPortal);
+        agent.clients().connected(granted.session()).thenRun(connection::closeUnlessArrived);
         if (!isTrusted && !(isPortal && verdict == Verdict.VERDICT_KERBEROS_ONLY)) {
             // As with a host that does not answer, a new session ends, so that its user can go elsewhere.
             connection.left(false);

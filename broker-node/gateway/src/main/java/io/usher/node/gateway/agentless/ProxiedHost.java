@@ -42,7 +42,7 @@ final class ProxiedHost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProxiedHost.class);
     /** An RDP server under load may take seconds to answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** A session exists as soon as the host has answered its user. */
+    /** No session appears after its client has left, so an arrival needs little time. */
     private static final AgentSettings.Timing TIMING = new AgentSettings.Timing(
             AgentSettings.Timing.DEFAULT.observe(),
             AgentSettings.Timing.DEFAULT.redemption(),

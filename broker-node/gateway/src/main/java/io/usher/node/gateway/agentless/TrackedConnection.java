@@ -17,15 +17,16 @@ final class TrackedConnection implements ConnectionListener {
     private final IdentityCheck identity;
     private final Entry.Granted entry;
     private final boolean isTrusted;
+    private final boolean isPortal;
     private volatile boolean hasArrived;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private volatile Optional<ProxiedSessions.Connection> connection = Optional.empty();
 
-    TrackedConnection(
-            Agent agent, ProxiedSessions sessions, IdentityCheck identity, Entry.Granted entry, boolean isTrusted) {
-        this.agent = agent;
-        this.sessions = sessions;
-        this.identity = identity;
+    TrackedConnection(HostAdmission host, Entry.Granted entry, boolean isTrusted, boolean isPortal) {
+        this.agent = host.agent();
+        this.sessions = host.sessions();
+        this.identity = host.identity();
+        this.isPortal = isPortal;
         this.isTrusted = isTrusted;
         this.entry = entry;
     }
@@ -36,18 +37,15 @@ final class TrackedConnection implements ConnectionListener {
     }
 
     /** Once there is a session, an order to log off or disconnect reaches the connection through that. */
-    void closeUnlessAnswered() {
+    void closeUnlessArrived() {
         if (connection.isEmpty()) {
             end.complete(null);
         }
     }
 
-    /** A session that began any earlier would tie its user to a host that does not work. */
     @Override
-    public void answered() {
-        if (isTrusted) {
-            arrive();
-        }
+    public boolean isPortal() {
+        return isPortal;
     }
 
     private void arrive() {
@@ -58,12 +56,13 @@ final class TrackedConnection implements ConnectionListener {
         agent.look();
     }
 
-    /** A host with a new certificate gets this far only if Kerberos has proved it. */
+    /**
+     * A session that began any earlier would keep a seat for a client that never authenticated. A host with a new
+     * certificate gets this far only if Kerberos has proved it.
+     */
     @Override
     public void showsScreen() {
-        if (!hasArrived) {
-            arrive();
-        }
+        arrive();
         agent.clients().showsScreen(entry);
     }
 
@@ -74,8 +73,8 @@ final class TrackedConnection implements ConnectionListener {
 
     @Override
     public void left(boolean wasAnswered) {
-        if (hasArrived || !wasAnswered) {
-            reportDeparture();
+        if (isTrusted || hasArrived || !wasAnswered) {
+            reportDeparture(wasAnswered);
             return;
         }
         // A short logon can prove a new certificate with too little traffic to count as a screen.
@@ -83,15 +82,16 @@ final class TrackedConnection implements ConnectionListener {
             if (verdict == Verdict.VERDICT_TRUSTED && !end.isDone()) {
                 arrive();
             }
-            reportDeparture();
+            reportDeparture(hasArrived);
         });
     }
 
-    private void reportDeparture() {
+    /** @param hostWorks whether the client of an .rdp file may try this host again */
+    private void reportDeparture(boolean hostWorks) {
         connection.ifPresent(sessions::left);
         if (!isTrusted && !hasArrived) {
             foundNobody();
         }
-        agent.clients().left(entry, hasArrived);
+        agent.clients().left(entry, hostWorks);
     }
 }
