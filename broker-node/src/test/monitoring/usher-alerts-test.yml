@@ -170,6 +170,8 @@ tests:
       - {series: 'usher_api_call_duration_seconds_count{instance="c1", method="GetHost", outcome="not_found"}', values: '0+50x60'}
       - {series: 'usher_gateway_clients_refused_total{job="gateways", instance="g1", reason="session_host_down"}', values: '0+1x60'}
       - {series: 'usher_gateway_clients_refused_total{job="gateways", instance="g1", reason="not_rdp"}', values: '0+9x60'}
+      - {series: 'usher_gateway_windows_exporter_up{job="gateways", instance="g1", host="win1"}', values: '0x60'}
+      - {series: 'usher_gateway_windows_exporter_up{job="gateways", instance="g1", host="win2"}', values: '1x60'}
     alert_rule_test:
       - alertname: UsherCallsFail
         eval_time: 29m
@@ -190,3 +192,11 @@ tests:
               description: >-
                 20 clients were refused in the last ten minutes. The gateway log lists them. 'usher cluster status'
                 shows whether the brokers are available, and 'usher host list' whether the hosts are up.
+      - alertname: UsherWindowsExporterDown
+        eval_time: 29m
+        exp_alerts:
+          - exp_labels: {job: gateways, host: win1, severity: warning}
+            exp_annotations:
+              summary: "The windows_exporter of host win1 cannot be read"
+              description: >-
+                Its sessions are estimated from connections, and its load is unknown. 'usher host check' shows why.

@@ -185,3 +185,13 @@ groups:
           description: >-
             {{ $value | humanize }} clients were refused in the last ten minutes. The gateway log lists them. 'usher
             cluster status' shows whether the brokers are available, and 'usher host list' whether the hosts are up.
+
+      - alert: UsherWindowsExporterDown
+        expr: max by (job, host) (usher_gateway_windows_exporter_up) == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The windows_exporter of host {{ $labels.host }} cannot be read"
+          description: >-
+            Its sessions are estimated from connections, and its load is unknown. 'usher host check' shows why.

@@ -81,6 +81,12 @@ class ExplainTest {
                         .build());
 
         assertThat(explain(decision)).contains("h2 has no agent: its sessions are estimated");
+
+        Host.Builder withExporter = Host.newBuilder().setAgentlessAddress("h2:3389");
+        withExporter.getLoadBuilder().setMemoryTotalBytes(1L << 34);
+        broker.answer(
+                "GetHost", GetHostResponse.newBuilder().setHost(withExporter).build());
+        assertThat(explain(decision)).doesNotContain("estimate");
     }
 
     @Test

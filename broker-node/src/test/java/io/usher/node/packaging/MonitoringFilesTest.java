@@ -109,9 +109,10 @@ class MonitoringFilesTest {
         Stream<String> counted = Stream.concat(
                         new CallMetrics().collect().stream(), Stream.of(new CommandMetrics().collect()))
                 .flatMap(MonitoringFilesTest::names);
-        // GatewayMetricsTest sees a gateway tell them.
+        // GatewayMetricsTest and AgentlessStories see a gateway tell them.
         Stream<String> gateways = Stream.of(
                 "usher_gateway_connections",
+                "usher_gateway_windows_exporter_up",
                 "usher_gateway_clients_admitted_total",
                 "usher_gateway_clients_refused_total");
         return Stream.of(figures, counted, gateways).flatMap(names -> names).collect(Collectors.toSet());

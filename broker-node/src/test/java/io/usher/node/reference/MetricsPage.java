@@ -24,6 +24,7 @@ import io.usher.node.rdp.ListenerCounters;
 import io.usher.node.replication.client.CommandMetrics;
 import io.usher.node.tls.PortalFiles;
 import io.usher.node.wire.UnauthenticatedConnections.Figures;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ final class MetricsPage {
         List<List<String>> rows = new ArrayList<>(scraped(ports.collect()));
         rows.addAll(declared(create("io.usher.node.gateway.portal.PortalMetrics", new PrometheusRegistry())));
         rows.addAll(declared(create("io.usher.node.gateway.portal.tunnel.TunnelMetrics", new PrometheusRegistry())));
+        rows.addAll(declared(create("io.usher.node.gateway.agentless.ExporterMetrics", List.of())));
         try (SiteClient neverCalled = SiteClient.to("127.0.0.1:1").build()) {
             rows.addAll(declared(new LogonReports(neverCalled, new PrometheusRegistry())));
         }
@@ -98,8 +100,10 @@ final class MetricsPage {
         return rows;
     }
 
-    private static Object create(String packagePrivateClass, Object argument) throws ClassNotFoundException {
-        return ReflectionSupport.newInstance(Class.forName(packagePrivateClass), argument);
+    private static Object create(String packagePrivateClass, Object argument) throws ReflectiveOperationException {
+        Constructor<?> only = Class.forName(packagePrivateClass).getDeclaredConstructors()[0];
+        only.setAccessible(true);
+        return only.newInstance(argument);
     }
 
     private static List<List<String>> scraped(MetricSnapshots metrics) {

@@ -28,6 +28,7 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
     static final int XRDP_COLOUR = 0x802080;
     static final int SHADOW_COLOUR = 0xc02020;
     static final int AGENT_CHECK_PORT = 3333;
+    static final String MONITORING = "127.0.0.1:7489";
 
     static AgentlessHosts addTo(HostLab lab) {
         TrialSite site = lab.site();
@@ -86,6 +87,9 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
                         "--agentless-hosts-listen=" + machine.address() + ":3392",
                         "--agentless-hosts-check-port=" + AGENT_CHECK_PORT,
                         "--agentless-hosts-ca=" + caFile,
+                        "--windows-exporter-pools=agentless",
+                        "--windows-exporter-ca=" + caFile,
+                        "--monitoring-listen=" + MONITORING,
                         "--brokers="
                                 + cluster.endpoints().stream()
                                         .map(Endpoint::address)

@@ -7,6 +7,7 @@ import static io.usher.it.desktops.HostLab.BOB;
 import static io.usher.it.desktops.TrialSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
 import io.usher.node.pki.Authority;
@@ -43,6 +44,7 @@ class AgentlessStories {
     private final DesktopHost shadow;
     private final DesktopHost gatewayMachine;
     private final Authority ca;
+    private final String broker;
 
     AgentlessStories(HostLab hosts) {
         lab = hosts.machines();
@@ -51,6 +53,7 @@ class AgentlessStories {
         shadow = hosts.agentless().shadow();
         gatewayMachine = hosts.agentless().gateway();
         ca = hosts.agentless().ca();
+        broker = hosts.cluster().endpoints().get(0).address();
     }
 
     @Test
@@ -118,6 +121,43 @@ class AgentlessStories {
         site.assign("--user=bob agentless --rdp=" + file);
         assertThat(FileClient.isAdmitted(lab.clientMachine(), file)).isTrue();
         site.awaitHost(xrdp, "is proved by the CA", host -> host.getTrust().getProof() == HostTrust.Proof.PROOF_CA);
+    }
+
+    @Test
+    void windowsExporterReportsSessionsAndLoadUntilItFallsSilent() throws IOException {
+        MockExporter exporter = new MockExporter(xrdp);
+        exporter.list("CORP\\Carol");
+        exporter.start(issue(xrdp.address()));
+        try {
+            site.awaitHost(xrdp, "has its load", host -> host.getLoad().getMemoryUsedBytes() == 2_000_000_000L);
+            Session direct = Waiting.forValue(
+                    "carol's logon is known",
+                    LIMIT,
+                    () -> site.openSessions().stream().findFirst());
+            drain(xrdp);
+            DesktopClient window = lab.connect(HostLab.CAROL, gatewayMachine.gateway(), 0);
+            site.awaitState(direct.getName(), Session.State.STATE_ACTIVE);
+            Waiting.until("carol is back on her host", LIMIT, () -> shows(XRDP_COLOUR));
+            window.close();
+            site.awaitState(direct.getName(), Session.State.STATE_DISCONNECTED);
+            assertThat(gatewayMachine
+                            .machine()
+                            .run("curl", "-s", "--noproxy", "*", AgentlessHosts.MONITORING + "/metrics"))
+                    .contains(
+                            "usher_gateway_windows_exporter_up{host=\"xrdp\"} 1",
+                            "usher_gateway_windows_exporter_up{host=\"shadow\"} 0");
+
+            exporter.list("");
+            site.awaitState(direct.getName(), Session.State.STATE_ENDED);
+            assertThat(site.openSessions()).isEmpty();
+        } finally {
+            exporter.fallSilent();
+        }
+
+        site.awaitHost(xrdp, "is estimated again", host -> host.getLoad().getMemoryTotalBytes() == 0);
+        String usher = Installation.ofThisBuild().home().resolve("bin/usher").toString();
+        assertThat(gatewayMachine.machine().run(usher, "host", "check", "xrdp", "--server=" + broker))
+                .containsPattern("windows_exporter +warning .*failed to respond");
     }
 
     private Credentials issue(String name) {

@@ -1,5 +1,6 @@
 package io.usher.node.agent;
 
+import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.process.BootClock;
@@ -87,5 +88,10 @@ public final class Clients {
     /** Records that the session host did not answer an admitted user. */
     public void foundNobody(Entry.Granted entry) {
         loop.execute(() -> redemptions.foundNobody(entry));
+    }
+
+    /** Returns the site's rule on which names mean the same user. Until the host has registered, only equal ones do. */
+    public CompletionStage<NameForm> names() {
+        return CompletableFuture.supplyAsync(presence::names, loop);
     }
 }

@@ -214,7 +214,8 @@ class AgentlessHostsTest {
                 Optional.empty(),
                 new GatewayConfig.Clients(false, List.of()),
                 new GatewayConfig.Users(false, 100),
-                Optional.of(new GatewayConfig.Agentless(place, place, Optional.empty(), Optional.empty())),
+                Optional.of(new GatewayConfig.Agentless(
+                        place, place, Optional.empty(), Optional.empty(), Optional.empty())),
                 Optional.empty(),
                 LogThreshold.WARN));
     }

@@ -16,6 +16,7 @@ import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.ProxiedSessions;
 import io.usher.node.agent.session.SessionSource;
+import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.UserMessage;
 import io.usher.node.agent.session.XDisplay;
 import io.usher.node.agent.shadow.Shadows;
@@ -183,7 +184,7 @@ final class ScriptedHost implements AutoCloseable {
         }
 
         @Override
-        public void disconnect(String key) {
+        public void disconnect(String key) throws SessionSourceException {
             sessions.disconnect(key);
         }
     }

@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.Structs;
 import com.google.protobuf.util.Values;
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
 import io.usher.node.cli.client.BrokerClient;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -93,7 +95,12 @@ final class HostCheckCommand extends ReadCommand {
                         Optional.of(host.getTrust().getTrusted()).filter(identity -> host.hasTrust()),
                         user.map(typed -> new HostCheck.User(typed, password(typed), windows)))
                 .run();
-        print(findings.stream().map(HostCheckCommand::step).toList(), printer);
+        List<Step> exporter = host.getState() == Host.State.STATE_UP ? exporterStatus(broker) : List.of();
+        print(
+                Stream.concat(findings.stream().map(HostCheckCommand::step), exporter.stream())
+                        .toList(),
+                printer);
+        printRemedies(exporter);
         Finding last = findings.get(findings.size() - 1);
         last.advice().ifPresent(advice -> printNote(last.step().title() + " failed for " + address + "; " + advice));
         return last.advice().isEmpty() ? ExitCode.DONE : ExitCode.NO;
@@ -103,19 +110,39 @@ final class HostCheckCommand extends ReadCommand {
         if (user.isPresent()) {
             throw usage(name + " has an agent; --user applies only to agentless hosts");
         }
-        List<Step> steps = broker.call(
+        List<Step> steps = askAgent(broker);
+        print(steps, printer);
+        printRemedies(steps);
+        return steps.stream().anyMatch(step -> step.getResult() == Step.Result.RESULT_FAILED)
+                ? ExitCode.NO
+                : ExitCode.DONE;
+    }
+
+    /** Only the host's gateway has the settings for the exporter. Auditors may not ask it, but get the other steps. */
+    private List<Step> exporterStatus(BrokerClient broker) {
+        try {
+            return askAgent(broker).stream()
+                    .filter(step -> step.getName().equals("windows_exporter"))
+                    .toList();
+        } catch (CallFailedException e) {
+            printNote("could not ask the host's gateway about windows_exporter: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private List<Step> askAgent(BrokerClient broker) {
+        return broker.call(
                         HostHealthServiceGrpc.getCheckHostMethod(),
                         CheckHostRequest.newBuilder().setName(name).build())
                 .getResult()
                 .getStepsList();
-        print(steps, printer);
+    }
+
+    private void printRemedies(List<Step> steps) {
         steps.stream()
                 .filter(step -> !step.getRemedy().isEmpty())
                 .forEach(step -> printNote(
                         Cell.of(step.getName() + ": " + step.getRemedy()).text()));
-        return steps.stream().anyMatch(step -> step.getResult() == Step.Result.RESULT_FAILED)
-                ? ExitCode.NO
-                : ExitCode.DONE;
     }
 
     private static Step step(Finding finding) {

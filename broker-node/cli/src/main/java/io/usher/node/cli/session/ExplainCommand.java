@@ -104,7 +104,7 @@ public final class ExplainCommand extends ReadCommand {
         DecisionText.print(decision, printer);
         printProblems(broker, printer, decision);
         String host = decision.getChosenHost();
-        if (!host.isEmpty() && isAgentless(broker, host)) {
+        if (!host.isEmpty() && isEstimated(broker, host)) {
             printer.line("");
             printer.line(Wording.id(host) + " has no agent: its sessions are estimated from the connections through"
                     + " a gateway, and its load is unknown.");
@@ -134,9 +134,11 @@ public final class ExplainCommand extends ReadCommand {
         HealthText.printProblems(hosts, printer);
     }
 
-    private boolean isAgentless(BrokerClient broker, String name) {
+    /** The memory of an agentless host is known exactly while its windows_exporter is read. */
+    private boolean isEstimated(BrokerClient broker, String name) {
         return host(broker, name)
-                .filter(host -> !host.getAgentlessAddress().isEmpty())
+                .filter(host ->
+                        !host.getAgentlessAddress().isEmpty() && host.getLoad().getMemoryTotalBytes() == 0)
                 .isPresent();
     }
 

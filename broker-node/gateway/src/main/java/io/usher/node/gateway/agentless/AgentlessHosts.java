@@ -1,10 +1,12 @@
 package io.usher.node.gateway.agentless;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.core.model.host.HostId;
 import io.usher.node.agent.AgentThreads;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.SessionReachability;
+import io.usher.node.gateway.config.ExporterConfig;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.process.KernelBootClock;
 import io.usher.node.rdp.AcceptedClients;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,6 +61,7 @@ public final class AgentlessHosts implements AutoCloseable {
     private final SiteClient brokers;
     private final PeerGateways peers;
     private final IdentityProbe identities;
+    private final Optional<ExporterClient> exporters;
     private final Set<HostId> probing = new HashSet<>();
     private boolean isListing;
     private final RdpListener listener;
@@ -87,6 +91,10 @@ public final class AgentlessHosts implements AutoCloseable {
         this.query = new AgentlessHostQuery(brokers);
         this.brokers = brokers;
         this.identities = new IdentityProbe(settings.place().ca());
+        Optional<ExporterConfig> exporter = settings.place().exporter();
+        this.exporters = exporter.isPresent()
+                ? Optional.of(new ExporterClient(exporter.get(), ExporterClient.TIMEOUT))
+                : Optional.empty();
         this.peers = new PeerGateways(brokers, settings.place().advertise().toString(), TAKEOVER_TIMEOUT);
         Address listen = settings.place().listen();
         ListenerSettings.Limits limits = ListenerSettings.Limits.DEFAULT;
@@ -103,8 +111,10 @@ public final class AgentlessHosts implements AutoCloseable {
      *
      * @throws IOException if the address cannot be listened on
      */
-    public static AgentlessHosts start(Settings settings, SiteClient brokers) throws IOException {
+    public static AgentlessHosts start(Settings settings, SiteClient brokers, PrometheusRegistry registry)
+            throws IOException {
         AgentlessHosts hosts = new AgentlessHosts(settings, brokers);
+        new ExporterMetrics(hosts.served.values()).register(registry);
         hosts.repeat(hosts::look, LOOK);
         hosts.repeat(hosts::watchPeers, PEER_INTERVAL);
         return hosts;
@@ -202,6 +212,7 @@ public final class AgentlessHosts implements AutoCloseable {
                     new ProxiedHost.CommandEnvironment(
                             settings.place().advertise().toString(),
                             settings.place().agentCheckPort(),
+                            exporters,
                             settings.brokers(),
                             connection(),
                             threads,
@@ -229,6 +240,7 @@ public final class AgentlessHosts implements AutoCloseable {
         peers.close();
         listener.close();
         served.values().forEach(ProxiedHost::close);
+        exporters.ifPresent(ExporterClient::close);
         threads.close();
         connections.forEach(BrokerConnections::close);
     }

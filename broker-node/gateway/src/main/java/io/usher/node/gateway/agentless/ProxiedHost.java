@@ -10,6 +10,7 @@ import io.usher.node.agent.health.CheckResult;
 import io.usher.node.agent.health.HealthCheck;
 import io.usher.node.agent.health.HealthMonitor;
 import io.usher.node.agent.health.HostChecks;
+import io.usher.node.agent.load.LoadSample;
 import io.usher.node.agent.load.UnknownLoadSource;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.logon.SessionHostCertificate;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An agentless host for which the gateway acts as the agent. Its sessions are the connections that the gateway
- * forwards. Thread-safe.
+ * forwards, corrected by its windows_exporter if it has one. Thread-safe.
  */
 final class ProxiedHost implements AutoCloseable {
 
@@ -59,6 +60,7 @@ final class ProxiedHost implements AutoCloseable {
     private final ListedHost listed;
     private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
     private final Optional<AgentCheck> agentCheck;
+    private final Optional<HostExporter> exporter;
     private final Agent agent;
     private final HostRouter router;
     private final AtomicInteger silences = new AtomicInteger();
@@ -79,6 +81,7 @@ final class ProxiedHost implements AutoCloseable {
     record CommandEnvironment(
             String endpoint,
             Optional<Integer> agentCheckPort,
+            Optional<ExporterClient> exporters,
             List<String> brokers,
             BrokerConnections connections,
             AgentThreads threads,
@@ -104,11 +107,15 @@ final class ProxiedHost implements AutoCloseable {
         this.agentCheck = surroundings
                 .agentCheckPort()
                 .map(port -> new AgentCheck(InetSocketAddress.createUnresolved(server.host(), port)));
+        this.exporter = surroundings
+                .exporters()
+                .filter(client -> client.covers(listed.pool()))
+                .map(client -> new HostExporter(listed.id(), () -> client.read(server.host()), sessions));
         this.agent = new Agent(
                 settings,
                 new Agent.Parts(
                         sessions,
-                        agentCheck.isPresent() ? agentCheck.get() : new UnknownLoadSource(),
+                        this::load,
                         surroundings.clock(),
                         surroundings.connections(),
                         new AgentQuestions(
@@ -122,6 +129,11 @@ final class ProxiedHost implements AutoCloseable {
                 unresolved(listed), new HostAdmission(agent, sessions, identity, portalLogons::remove), TIMEOUT);
     }
 
+    private LoadSample load() {
+        LoadSample estimate = agentCheck.map(AgentCheck::sample).orElseGet(new UnknownLoadSource()::sample);
+        return exporter.map(source -> source.loadOr(estimate)).orElse(estimate);
+    }
+
     /** Reads the results of {@link #look}, so that the host gets no further probes. */
     private HostChecks checks(BootClock clock) {
         CheckResult silent = CheckResult.failed(
@@ -132,7 +144,9 @@ final class ProxiedHost implements AutoCloseable {
                 TIMEOUT,
                 silent,
                 () -> silences.get() < UNHEALTHY_SILENCES ? CheckResult.passed("responds") : silent);
-        return new HostChecks(new HealthMonitor(List.of(check, identity.healthCheck()), clock), List::of);
+        return new HostChecks(
+                new HealthMonitor(List.of(check, identity.healthCheck()), clock),
+                () -> exporter.stream().map(HostExporter::status).toList());
     }
 
     /** Returns the name of the host in tickets. */
@@ -168,6 +182,10 @@ final class ProxiedHost implements AutoCloseable {
         return listed;
     }
 
+    Optional<HostExporter> exporter() {
+        return exporter;
+    }
+
     HostRouter router() {
         return router;
     }
@@ -175,6 +193,7 @@ final class ProxiedHost implements AutoCloseable {
     /** Probes the host. */
     void look() {
         pollLoad();
+        exporter.ifPresent(source -> agent.clients().names().thenCompose(source::poll));
         var unused = answers(listed).thenAccept(answers -> {
             if (answers) {
                 silences.set(0);

@@ -59,8 +59,14 @@ public record GatewayConfig(
      * @param advertise where clients and other gateways reach it
      * @param agentCheckPort where hosts report their load; empty if they are not asked
      * @param ca file of the CAs that issue certificates to the hosts
+     * @param exporter where hosts report their sessions and load; empty if none does
      */
-    public record Agentless(Address listen, Address advertise, Optional<Integer> agentCheckPort, Optional<Path> ca) {}
+    public record Agentless(
+            Address listen,
+            Address advertise,
+            Optional<Integer> agentCheckPort,
+            Optional<Path> ca,
+            Optional<ExporterConfig> exporter) {}
 
     /**
      * How a gateway treats the user names that clients send.

@@ -55,6 +55,7 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                     .ifPresent(listen -> ownPort(PortalOptions.LISTEN, listen, settings, complaints));
             agentless(settings, complaints);
             new Checks(settings, complaints).readable(GatewayOptions.HOSTS_CA);
+            checkExporter(new Checks(settings, complaints));
             settings.find(GatewayOptions.MONITORING_LISTEN)
                     .ifPresent(listen -> monitoring(listen, settings, complaints));
         }
@@ -71,9 +72,14 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                 .forEach(port -> machine.address(GatewayOptions.PORTS, port.listen()));
         machine.address(PortalOptions.LISTEN);
         machine.certificate(PortalOptions.CERTIFICATE, PortalOptions.KEY);
-        List.of(PortalOptions.DIRECTORY_CA, PortalOptions.ISSUER_CA, GatewayOptions.HOSTS_CA)
+        List.of(
+                        PortalOptions.DIRECTORY_CA,
+                        PortalOptions.ISSUER_CA,
+                        GatewayOptions.HOSTS_CA,
+                        GatewayOptions.EXPORTER_CA)
                 .forEach(machine::authorities);
-        for (Option<Path> secret : List.of(PortalOptions.SEARCH_PASSWORD, PortalOptions.CLIENT_SECRET)) {
+        for (Option<Path> secret :
+                List.of(PortalOptions.SEARCH_PASSWORD, PortalOptions.CLIENT_SECRET, GatewayOptions.EXPORTER_PASSWORD)) {
             settings.find(secret).ifPresent(file -> machine.usable(secret, () -> SecretFile.read(file)));
         }
     }
@@ -129,6 +135,25 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
         }
     }
 
+    private static void checkExporter(Checks checks) {
+        checks.needs(GatewayOptions.EXPORTER_POOLS, GatewayOptions.HOSTS_LISTEN);
+        checks.needs(GatewayOptions.EXPORTER_POOLS, GatewayOptions.EXPORTER_CA);
+        for (Option<Path> file : List.of(GatewayOptions.EXPORTER_CA, GatewayOptions.EXPORTER_PASSWORD)) {
+            checks.needs(file, GatewayOptions.EXPORTER_POOLS);
+            checks.readable(file);
+        }
+    }
+
+    private static Optional<ExporterConfig> exporter(Settings settings) {
+        return settings.find(GatewayOptions.EXPORTER_POOLS)
+                .map(pools -> new ExporterConfig(
+                        pools,
+                        Math.toIntExact(settings.get(GatewayOptions.EXPORTER_PORT)),
+                        settings.get(GatewayOptions.EXPORTER_CA),
+                        settings.get(GatewayOptions.EXPORTER_USER),
+                        settings.find(GatewayOptions.EXPORTER_PASSWORD)));
+    }
+
     private static void monitoring(Address listen, Settings settings, ConfigErrors complaints) {
         ValueOrigin place = settings.place(GatewayOptions.MONITORING_LISTEN);
         String key = GatewayOptions.MONITORING_LISTEN.key();
@@ -176,7 +201,8 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                                 settings.find(GatewayOptions.HOSTS_ADVERTISE).orElse(listen),
                                 settings.find(GatewayOptions.HOSTS_AGENT_CHECK_PORT)
                                         .map(Math::toIntExact),
-                                settings.find(GatewayOptions.HOSTS_CA))),
+                                settings.find(GatewayOptions.HOSTS_CA),
+                                exporter(settings))),
                 settings.find(GatewayOptions.MONITORING_LISTEN),
                 settings.get(GatewayOptions.LOG_LEVEL));
     }

@@ -97,6 +97,30 @@ final class GatewayOptions {
             "CA certificates (PEM). A new certificate that one of them has issued for the name of an",
             "agentless host needs no 'usher host trust'. Counts only on a gateway with the role portal.");
 
+    static final Option<List<String>> EXPORTER_POOLS = Option.optional(
+            "windows-exporter.pools",
+            new ListType<>(OptionTypes.IDENTIFIER_TEXT),
+            "[windows]",
+            "Pools whose agentless hosts report their sessions and load with windows_exporter. It needs",
+            "HTTPS and the collectors cpu, memory and terminal_services.");
+    static final Option<Long> EXPORTER_PORT = Option.withDefault(
+            "windows-exporter.port", OptionTypes.number(1, 65_535), 9182L, "Port of windows_exporter on the hosts.");
+    static final Option<Path> EXPORTER_CA = Option.optional(
+            "windows-exporter.ca",
+            OptionTypes.FILE,
+            "/etc/usher/corp-ca.crt",
+            "CA certificates (PEM) that verify windows_exporter. Required with windows-exporter.pools.");
+    static final Option<String> EXPORTER_USER = Option.withDefault(
+            "windows-exporter.user",
+            OptionTypes.text("NAME", "a user name without a colon", name -> !name.isBlank() && !name.contains(":")),
+            "usher",
+            "User name for the basic authentication of windows_exporter.");
+    static final Option<Path> EXPORTER_PASSWORD = Option.optional(
+            "windows-exporter.password-file",
+            OptionTypes.FILE,
+            "/etc/usher/exporter.password",
+            "File with the password of that user. It is read at each request.");
+
     static final Option<Address> MONITORING_LISTEN = Option.optional(
             "monitoring.listen",
             OptionTypes.ADDRESS,
@@ -129,6 +153,11 @@ final class GatewayOptions {
                             HOSTS_ADVERTISE,
                             HOSTS_AGENT_CHECK_PORT,
                             HOSTS_CA,
+                            EXPORTER_POOLS,
+                            EXPORTER_PORT,
+                            EXPORTER_CA,
+                            EXPORTER_USER,
+                            EXPORTER_PASSWORD,
                             MONITORING_LISTEN,
                             LOG_LEVEL))
             .flatMap(List::stream)

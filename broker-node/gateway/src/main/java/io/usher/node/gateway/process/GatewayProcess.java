@@ -133,7 +133,8 @@ public final class GatewayProcess implements AutoCloseable {
                                 brokers,
                                 BrokerSecurity.of(config.tls(), config.site()),
                                 new AcceptedClients(config.clients().withoutTls(), List.of())),
-                        node.client));
+                        node.client,
+                        node.registry));
             }
             if (config.portal().isPresent()) {
                 node.openPortal(config.portal().get(), config);

@@ -5,6 +5,7 @@ import { message } from "./assist.js";
 import { offer, offers } from "./dialog.js";
 import { bar, element, heading, remark, state, table } from "./dom.js";
 import { drain, open, removeHost } from "./drain.js";
+import { isEstimated } from "./host-facts.js";
 import { logonTime, runningState } from "./host-health.js";
 import { trustButton } from "./host-trust.js";
 import { addMachine } from "./join.js";
@@ -126,7 +127,7 @@ function condition(host) {
 }
 
 function cpu(host) {
-  return isUp(host) && !host.agentlessAddress ? percent(host.load.cpuPermille / 1000) : "–";
+  return isUp(host) && !isEstimated(host) ? percent(host.load.cpuPermille / 1000) : "–";
 }
 
 function memory({ state, load }) {
