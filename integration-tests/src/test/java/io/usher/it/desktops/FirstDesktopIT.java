@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
     MachineChangeStories.class,
     PackageStories.class,
     PowerStories.class,
+    PrintStories.class,
     SiteLossStories.class,
     SiteSecurityStories.class,
     SoundStories.class,
