@@ -28,8 +28,12 @@ _NOTHING_TO_OPEN = {
 }
 
 
+def locale_of(variables: dict[str, str]) -> str:
+    return variables.get("LC_ALL") or variables.get("LC_MESSAGES") or variables.get("LANG") or "C"
+
+
 def language_of(variables: dict[str, str]) -> str:
-    locale = variables.get("LC_ALL") or variables.get("LC_MESSAGES") or variables.get("LANG") or "C"
+    locale = locale_of(variables)
     # As in gettext, LANGUAGE comes first except in the C locale.
     preferred = locale if locale in ("C", "POSIX") else variables.get("LANGUAGE") or locale
     return "de" if preferred[:3] in ("de", "de_", "de.", "de:") else "en"
