@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Callable, Optional
 
 from .events import in_background
+from .language import save_portal_language
 from .printouts import Printouts
 from .tab_channel import CONTROL, FROM_HOST, TO_HOST, Fields, TabChannel
 from .user_files import PRINTOUTS, UPLOADS, NewFile, entries, newest, read_part, visible_path
@@ -60,6 +61,9 @@ class Tab:
             if kind == TO_HOST:
                 return self._write(request, data), b""
             if (kind, request["type"]) == (CONTROL, "acknowledge"):
+                return {}, b""
+            if (kind, request["type"]) == (CONTROL, "language"):
+                save_portal_language(request["code"])
                 return {}, b""
             raise ValueError("unknown request")
         except (OSError, KeyError, TypeError, ValueError, OverflowError) as error:

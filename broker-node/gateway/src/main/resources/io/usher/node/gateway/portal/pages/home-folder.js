@@ -4,7 +4,7 @@ import { pickFile } from "./file-picker.js";
 import { dismiss, notify } from "./notice.js";
 import { refusePrintout, showPrintout } from "./printouts.js";
 import { SessionHelper } from "./session-helper.js";
-import { text } from "./texts.js";
+import { language, text } from "./texts.js";
 import { LIMITS, MAX_BYTES, describe, save } from "./transfers.js";
 
 /** @typedef {import("./session-helper.js").Observer} Observer */
@@ -123,6 +123,9 @@ export class HomeFolder {
 
   /** @param {import("./session-helper.js").Status} status */
   async #update({ latest }) {
+    if (!this.isAvailable) {
+      this.#helper.setLanguage(language).catch((error) => console.warn("language:", error));
+    }
     this.isAvailable = true;
     required("pick-file").hidden = !this.#mayDownload;
     if (this.#mayDownload) {

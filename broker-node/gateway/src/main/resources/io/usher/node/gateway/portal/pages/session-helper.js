@@ -50,6 +50,11 @@ export class SessionHelper {
     await this.#request(CONTROL, { type: "acknowledge" });
   }
 
+  /** @param {string} code in which the host asks for consent to screen sharing */
+  async setLanguage(code) {
+    await this.#request(CONTROL, { type: "language", code });
+  }
+
   /** @returns {Promise<Record<string, string[]>>} the path of each printout, by id */
   async printouts() {
     return (await this.#request(FROM_HOST, { type: "printouts" })).paths;
