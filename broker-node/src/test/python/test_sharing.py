@@ -7,8 +7,11 @@ import socket
 import ssl
 import struct
 import subprocess
+import unittest
+from unittest import mock
 
 from harness import FOLDER, TIMEOUT, DisplayTest, until
+from usher_session.sharing_texts import display_name
 
 # An X.224 connection request that offers TLS.
 REQUEST = bytes([3, 0, 0, 19, 14, 0xE0, 0, 0, 0, 0, 0, 1, 0, 8, 0, 1, 0, 0, 0])
@@ -42,6 +45,14 @@ def fast_path(*events):
     if len(events) < 16:
         return bytes([len(events) << 2, 2 + len(body)]) + body
     return struct.pack(">BHB", 0, 0x8004 + len(body), len(events)) + body
+
+
+class DisplayNameTest(unittest.TestCase):
+    def test_only_a_user_gets_the_full_name_of_the_account(self):
+        accounts = {"carol": mock.Mock(pw_gecos="Carol Jones,Room 4,,"), "dave": mock.Mock(pw_gecos=",,,")}
+        names = {"user:carol": "Carol Jones (carol)", "user:dave": "dave", "user:eve": "eve", "cn:carol": "carol"}
+        with mock.patch("pwd.getpwnam", accounts.__getitem__):
+            self.assertEqual(names, {identity: display_name(identity) for identity in names})
 
 
 class SharingTest(DisplayTest):
@@ -103,6 +114,14 @@ class ShareScreenTest(SharingTest):
         self.share()
         self.run_tool("wmctrl", "-i", "-c", self.window("usher-message"))
         self.assertEqual("declined", self.outcome())
+
+    def test_asks_in_the_language_of_the_session(self):
+        self.spawn(["openbox"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        until(lambda: self.run_tool("wmctrl", "-m"), "openbox runs")
+        self.spawn(["env", "LANG=de_DE.UTF-8", "xterm"], stderr=subprocess.DEVNULL)
+        self.window("xterm")
+        self.share()
+        self.assertIn("Fernhilfe zulassen?", self.run_tool("xprop", "-id", self.window("usher-message"), "WM_NAME"))
 
     def test_silence_is_no_consent(self):
         self.share(seconds=0.2)

@@ -82,9 +82,12 @@ export async function getHelp(browser, portal, page) {
     await helper.getByRole("button", { name: "Stop" }).click();
     await awaitNothingLeft(alice);
   });
-  await step("alice lets her control, and stops the sharing", async () => {
+  await step("alice lets her control, resizes her window, and stops the sharing", async () => {
     await ask(helper, link("control"));
     await allow(alice, helper);
+    await page.setViewportSize({ width: 900, height: 600 + BAR_HEIGHT });
+    await until("carol sees the new size", async () => await desktopSize(helper) === "900x600");
+    await Promise.all([page, helper].map(awaitTerminal));
     await typeAsHelper(helper, "touch helped");
     await helper.keyboard.press("ArrowLeft");
     await type(helper, "\n");

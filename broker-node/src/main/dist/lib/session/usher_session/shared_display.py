@@ -40,6 +40,17 @@ class SharedDisplay:
         self._takes_input = True
         self.monitor = self._first_monitor()
 
+    def is_resized(self) -> bool:
+        with self._lock:
+            return self._first_monitor() != self.monitor
+
+    def restart(self) -> None:
+        """Prepares for another connection, at the present size."""
+        with self._lock:
+            self.monitor = self._first_monitor()
+            self._held.clear()
+            self._takes_input = True
+
     def keycode(self, keysym: int) -> int:
         return int(self._xlib.XKeysymToKeycode(self._display, c_ulong(keysym)))
 
@@ -86,8 +97,12 @@ class SharedDisplay:
         query.restype = POINTER(_XineramaScreenInfo)
         screens = query(self._display, byref(c_int()))
         if not screens:
-            return Monitor(
-                0, 0, self._xlib.XDisplayWidth(self._display, 0), self._xlib.XDisplayHeight(self._display, 0))
+            # XDisplayWidth would give the size at the time of connecting.
+            width, height, unused = c_int(), c_int(), byref(c_ulong())
+            root = c_ulong(self._xlib.XDefaultRootWindow(self._display))
+            self._xlib.XGetGeometry(
+                self._display, root, unused, unused, unused, byref(width), byref(height), unused, unused)
+            return Monitor(0, 0, width.value, height.value)
         first = Monitor(screens[0].x, screens[0].y, screens[0].width, screens[0].height)
         self._xlib.XFree(screens)
         return first

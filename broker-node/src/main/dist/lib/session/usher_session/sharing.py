@@ -1,10 +1,12 @@
 """Shares a user's screen with one helper, if the user agrees, for as long as a notice is on that screen.
 
-The first line of standard input is the helper's name, and the end of the input ends the sharing. The output is one
-line: "declined", "unanswered", "failed REASON", or "accepted SHA-256" once DIRECTORY/socket takes an RDP connection
-and shows the certificate with that hash.
+The first line of standard input is the helper's identity, and the end of the input ends the sharing. The first line of
+the output is "declined", "unanswered", "failed REASON", or "accepted SHA-256" once DIRECTORY/socket takes an RDP
+connection and shows the certificate with that hash. Each further line is "resized": the agent has to close the
+connection, and the socket then takes another one.
 """
 
+import contextlib
 import hashlib
 import os
 import pwd
@@ -19,18 +21,24 @@ import time
 from pathlib import Path
 from typing import Callable, Optional
 
-from . import shadow_relay
+from . import FOLDER, shadow_relay
+from .language import user_language
 from .shadow_input import InputPlayer, has_xfree86_keycodes
 from .shared_display import SharedDisplay
+from .sharing_texts import TEXTS, display_name
 
 ALLOW = 10
 POLL_INTERVAL = 0.05
 SERVER_START_TIMEOUT = 30.0
+SERVER_SOCKET = "server"
+CERTIFICATE = ".config/freerdp/shadow/shadow.crt"
+# The flags of a listening socket; see proc_net(5).
+ACCEPTS_CONNECTIONS = b" 00010000 "
 
 
 class Sharing:
     def __init__(self, helper: str, control: bool, directory: Path) -> None:
-        self._helper = helper
+        self._helper = display_name(helper)
         self._control = control
         self._directory = directory
         self._children: list[subprocess.Popen[bytes]] = []
@@ -45,11 +53,15 @@ class Sharing:
             # The same reasons as in show-message.
             "USHER_LAUNCH": "message",
             "DBUS_SESSION_BUS_ADDRESS": "disabled:",
+            "GTK_THEME": "Usher",
+            "XDG_DATA_DIRS": f"{FOLDER}:/usr/local/share:/usr/share",
         }
+        os.environ["XAUTHORITY"] = self._environment["XAUTHORITY"]
+        self._texts = TEXTS[user_language()]
 
     def run(self, seconds_to_answer: float) -> None:
         signal.signal(signal.SIGTERM, lambda _number, _frame: self._end())
-        self._end_after(lambda: os.read(sys.stdin.fileno(), 1))
+        threading.Thread(target=self._end_with_input, daemon=True).start()
         try:
             refusal = self._ask(seconds_to_answer)
             if refusal:
@@ -59,19 +71,16 @@ class Sharing:
         except (OSError, subprocess.CalledProcessError) as error:
             print("failed", error, flush=True)
         finally:
-            for child in self._children:
-                child.kill()
-                child.wait()
+            self._stop_children()
 
     def _ask(self, timeout: float) -> Optional[str]:
         """Returns None if the user agrees. The window takes no focus, so that typing does not answer it."""
-        wish = "see your screen and use your keyboard and mouse" if self._control else "see your screen"
+        texts = self._texts
         question = self._window(
-            "Allow remote help?",
-            f"{self._helper} from your help desk wants to {wish}.\n\nAllow this only if you expect it. "
-            "You can stop at any time.",
-            ["-buttons", f"Decline:1,Allow:{ALLOW}", "-center", "-geometry", "480x190"], subprocess.PIPE)
-        self._wait(timeout)
+            texts.question_title, f"{texts.question[self._control].format(self._helper)}\n\n{texts.advice}",
+            ["-buttons", f"{texts.decline}:1,{texts.allow}:{ALLOW}", "-center", "-geometry", "520x200"],
+            subprocess.PIPE)
+        self._wait(timeout, question)
         if question.poll() is None:
             return "unanswered"
         self._children.remove(question)
@@ -81,37 +90,59 @@ class Sharing:
         return None if question.returncode == ALLOW else "declined"
 
     def _share(self) -> None:
-        ability = "can see and control your screen" if self._control else "can see your screen"
-        self._window(
-            "Your screen is shared", f"{self._helper} {ability}.",
-            ["-buttons", "Stop sharing:0", "-geometry", "380x110-0+0"], subprocess.DEVNULL)
-        server = self._directory / "server"
-        program = "freerdp-shadow-cli3" if shutil.which("freerdp-shadow-cli3") else "freerdp-shadow-cli"
-        self._start(
-            [program, f"/ipc-socket:{server}", "/sec:tls", "-auth",
-             "+may-interact" if self._control else "-may-interact"],
-            subprocess.DEVNULL)
-        self._wait(SERVER_START_TIMEOUT, server.exists)
-        if not server.exists():
-            raise OSError(f"{program} did not start, or the user stopped the sharing at once")
-        self._relay(server)
-
-    def _relay(self, server: Path) -> None:
-        os.environ["XAUTHORITY"] = self._environment["XAUTHORITY"]
-        display = SharedDisplay()
-        if self._control:
-            display.adopt_layout()
-        player = InputPlayer(display) if self._control and has_xfree86_keycodes(display) else None
-        certificate = self._directory / ".config/freerdp/shadow/shadow.crt"
         listener = socket.socket(socket.AF_UNIX)
         listener.bind(str(self._directory / "socket"))
         listener.listen()
-        # FreeRDP writes the end of a C string into the file.
-        shown = ssl.PEM_cert_to_DER_cert(certificate.read_text().rstrip("\0"))
+        display = SharedDisplay()
+        notice = self._start_programs(display)
+        # FreeRDP writes the end of a C string into the file. Later servers find the file, and keep it.
+        shown = ssl.PEM_cert_to_DER_cert((self._directory / CERTIFICATE).read_text().rstrip("\0"))
         print("accepted", hashlib.sha256(shown).hexdigest(), flush=True)
-        self._end_after(lambda: shadow_relay.serve(listener, server, certificate, display.monitor, player))
-        self._wait(float("inf"))
+        while self._relay(listener, display, notice):
+            # The notice too, since its corner may be outside the screen now.
+            self._stop_children()
+            display.restart()
+            notice = self._start_programs(display)
+
+    def _start_programs(self, display: SharedDisplay) -> "subprocess.Popen[bytes]":
+        """Starts the shadow server and the notice, and returns the notice."""
+        notice = self._window(
+            self._texts.notice_title, self._texts.notice[self._control].format(self._helper),
+            ["-buttons", f"{self._texts.stop}:0", "-geometry", "400x120-0+0"], subprocess.DEVNULL)
+        address = self._directory / SERVER_SOCKET
+        address.unlink(missing_ok=True)
+        program = "freerdp-shadow-cli3" if shutil.which("freerdp-shadow-cli3") else "freerdp-shadow-cli"
+        server = self._start(
+            [program, f"/ipc-socket:{address}", "/sec:tls", "-auth",
+             "+may-interact" if self._control else "-may-interact"],
+            subprocess.DEVNULL)
+        self._wait(SERVER_START_TIMEOUT, notice, lambda: _is_listening(address) or server.poll() is not None)
+        if not _is_listening(address):
+            raise OSError(f"{program} did not start, or the user stopped the sharing at once")
+        if self._control:
+            display.adopt_layout()
+        return notice
+
+    def _relay(self, listener: socket.socket, display: SharedDisplay, notice: "subprocess.Popen[bytes]") -> bool:
+        """Serves one connection, and returns whether the sharing goes on at another size."""
+        player = InputPlayer(display) if self._control and has_xfree86_keycodes(display) else None
+        resized = threading.Event()
+
+        def serve() -> None:
+            # A broken or refused connection ends the sharing like a closed one.
+            with contextlib.suppress(OSError), shadow_relay.connect(
+                    listener, self._directory / SERVER_SOCKET, self._directory / CERTIFICATE) as (client, server):
+                shadow_relay.relay(client, server, display, player)
+                if display.is_resized():
+                    resized.set()
+                    print("resized", flush=True)
+                    shadow_relay.await_close(client)
+
+        thread = threading.Thread(target=serve, daemon=True)
+        thread.start()
+        self._wait(float("inf"), notice, lambda: not thread.is_alive())
         display.end_input()
+        return resized.is_set() and not self._ended and notice.poll() is None
 
     def _window(self, title: str, text: str, options: list[str], errors: int) -> "subprocess.Popen[bytes]":
         # The blank keeps a name that begins with a hyphen from being read as an option.
@@ -125,25 +156,33 @@ class Sharing:
             command, env=self._environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=errors))
         return self._children[-1]
 
-    def _wait(self, timeout: float, is_done: Callable[[], bool] = lambda: False) -> None:
-        """Also returns when the sharing or one of its programs has ended."""
+    def _stop_children(self) -> None:
+        while self._children:
+            child = self._children.pop()
+            child.kill()
+            child.wait()
+
+    def _wait(self, timeout: float, window: "subprocess.Popen[bytes]",
+              is_done: Callable[[], bool] = lambda: False) -> None:
+        """Also returns when the sharing has ended or the window has closed."""
         deadline = time.monotonic() + timeout
-        while not (self._ended or is_done() or time.monotonic() > deadline
-                   or any(child.poll() is not None for child in self._children)):
+        while not (self._ended or is_done() or time.monotonic() > deadline or window.poll() is not None):
             time.sleep(POLL_INTERVAL)
 
-    def _end_after(self, work: Callable[[], object]) -> None:
-        def run() -> None:
-            try:
-                work()
-            except OSError:
-                pass  # A broken or refused connection ends the sharing like a closed one.
-            finally:
-                self._end()
-        threading.Thread(target=run, daemon=True).start()
+    def _end_with_input(self) -> None:
+        try:
+            os.read(sys.stdin.fileno(), 1)
+        finally:
+            self._end()
 
     def _end(self) -> None:
         self._ended = True
+
+
+def _is_listening(address: Path) -> bool:
+    """The file exists a moment earlier, and after a resize the next client is waiting already."""
+    sockets = Path("/proc/net/unix").read_bytes().split(b"\n")
+    return any(line.endswith(b" " + bytes(address)) and ACCEPTS_CONNECTIONS in line for line in sockets)
 
 
 if __name__ == "__main__":

@@ -70,7 +70,7 @@ public final class Shadows {
         if (shadows.size() >= MAX || own >= MAX_PER_HELPER) {
             return impossible("its host has had too many requests; try again in a minute");
         }
-        Shadow shadow = new Shadow(question, desktop.get(), now);
+        Shadow shadow = new Shadow(question, desktop.get(), clock);
         shadows.add(shadow);
         shadow.start(program.apply(desktop.get()));
         return shadow.poll(now);
@@ -91,8 +91,9 @@ public final class Shadows {
     public synchronized void observed(List<ObservedSession> desktops) {
         Duration now = clock.sinceBoot();
         for (Shadow shadow : shadows) {
-            if (shadow.isAbandoned(now)
-                    || desktops.stream().filter(shadow::isOf).noneMatch(Shadows::isConnected)) {
+            Optional<ObservedSession> desktop =
+                    desktops.stream().filter(shadow::isOf).findFirst();
+            if (shadow.isAbandoned(now) || desktop.isEmpty() || shadow.hasUserLeft(isConnected(desktop.get()), now)) {
                 shadow.stop();
             }
         }

@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ final class SharingProcess implements Closeable {
     private static final Duration TIME_TO_ANSWER = Duration.ofMinutes(1);
     private static final Duration TIME_TO_STOP = Duration.ofSeconds(5);
     private static final int MAX_OUTPUT_BYTES = 300;
+    private static final byte[] RESIZED = "resized\n".getBytes(UTF_8);
 
     /** The part of the directory that belongs to the user. */
     private static final String OWN = "user";
@@ -73,14 +75,14 @@ final class SharingProcess implements Closeable {
     /** Not as an argument, which Java would encode as the agent's locale says. */
     private static void tellName(Process process, String helper) {
         try {
-            process.getOutputStream().write((helper.replaceFirst("^user:", "") + "\n").getBytes(UTF_8));
+            process.getOutputStream().write((helper + "\n").getBytes(UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
             LOG.debug("share-screen has ended already, and its output says why", e);
         }
     }
 
-    /** Waits for the one line that the program prints; empty if it ends without one. */
+    /** Waits for the first line that the program prints; empty if it ends without one. */
     String readOutcome() throws IOException {
         var output = new InputStreamReader(ByteStreams.limit(process.getInputStream(), MAX_OUTPUT_BYTES), UTF_8);
         return CharMatcher.javaIsoControl()
@@ -101,7 +103,12 @@ final class SharingProcess implements Closeable {
         return socket;
     }
 
-    void awaitExit() {
+    /** Waits until the screen has another size. Returns false if the program ends, or prints anything else. */
+    boolean awaitResize() throws IOException {
+        return Arrays.equals(process.getInputStream().readNBytes(RESIZED.length), RESIZED);
+    }
+
+    private void awaitExit() {
         process.onExit().join();
     }
 

@@ -10,6 +10,8 @@ import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ShadowQuestion;
 import io.usher.proto.v1.StartShadowRequest;
 import io.usher.proto.v1.StartShadowResponse.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,8 +65,31 @@ class ShadowsTest {
         assertThat(end).isNotDone();
 
         shadows.observed(List.of(desktop(ObservedState.DISCONNECTED)));
+        shadows.observed(List.of(CONNECTED));
+        now = Duration.ofHours(2);
+        shadows.observed(List.of(desktop(ObservedState.DISCONNECTED)));
+        assertThat(end).as("a resized tab comes back").isNotDone();
+
+        now = now.plus(Shadow.RECONNECT_TIMEOUT);
+        shadows.observed(List.of(desktop(ObservedState.DISCONNECTED)));
 
         assertThat(end).isDone();
+        assertThat(outcome("first").getFailure()).contains("consent has been used");
+    }
+
+    @Test
+    void aResizeReplacesTheConnectionAndItsTicket() throws IOException {
+        script = "mkfifo \"$2/resize\"; cat \"$2/resize\" & " + AGREES;
+        String used = ticket("first");
+        var first = (Admission.ToSocket) shadows.admit(used).orElseThrow();
+        now = Duration.ofHours(1);
+
+        Files.writeString(first.socket().resolveSibling("user/resize"), "resized\n");
+        assertThat(first.listener().end()).succeedsWithin(Duration.ofSeconds(30));
+        first.listener().left(true);
+
+        assertThat(shadows.admit(used)).contains(REFUSED);
+        assertThat(admitted("first").listener().end()).isNotDone();
     }
 
     @Test

@@ -6,6 +6,7 @@ import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { focusNewScreen, showDesktop } from "./screen.js";
 
+const MAX_FAILURES = 3;
 const QUESTION_SHOWN = "The question is on their screen.";
 const NOT_SHARED = "The screen can’t be shared";
 /** @type {Record<string, [string, string]>} */
@@ -13,7 +14,7 @@ const ENDINGS = {
   declined: ["The user declined", "Nothing was shared."],
   unanswered: ["The user didn’t answer", "The question stays on their screen for a minute. Nothing was shared."],
   stopped: ["You stopped the sharing", "The user’s session keeps running."],
-  host_closed: ["The sharing has ended", "The user stopped it, resized their window or disconnected."],
+  host_closed: ["The sharing has ended", "The user stopped it or disconnected."],
   [CRASHED]: ["The viewer keeps crashing", "The user’s session keeps running. The gateway’s log has details."],
   unauthenticated: ["You are signed out", "Sign in at the portal, and open the session again from the console."],
   permission_denied: [NOT_SHARED, "You need the role operator or admin. An administrator can grant it."],
@@ -61,7 +62,33 @@ async function help() {
     showProgress(`Waiting for ${answer.user} to agree…`, waitingDetail);
     answer = await call("shadow", request);
   }
-  return answer.outcome === "accepted" ? untilCrash(() => show(answer)) : answer.outcome;
+  return answer.outcome === "accepted" ? follow(request, answer) : answer.outcome;
+}
+
+/**
+ * When the screen is resized, the host closes the connection and answers the same request with a new ticket.
+ * @param {object} request
+ * @param {{launch: string, user: string}} accepted
+ */
+async function follow(request, accepted) {
+  let answer = accepted;
+  // Agents of earlier releases repeat the used ticket, with which connecting fails.
+  for (let failures = 0; failures < MAX_FAILURES;) {
+    const reason = await untilCrash(() => show(answer));
+    const wasShown = required("curtain").hidden;
+    if (reason !== "host_closed" && (wasShown || answer === accepted || [CRASHED, "stopped"].includes(reason))) {
+      return reason;
+    }
+    failures = wasShown ? 0 : failures + 1;
+    required("stop").hidden = true;
+    const next = await call("shadow", request)
+      .catch((error) => error.code === "cannot_shadow" ? {} : Promise.reject(error));
+    if (next.outcome !== "accepted") {
+      break;
+    }
+    answer = next;
+  }
+  return "host_closed";
 }
 
 /** @param {{launch: string, user: string}} answer */
