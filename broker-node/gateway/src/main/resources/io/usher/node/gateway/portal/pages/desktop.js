@@ -160,7 +160,7 @@ async function connect(seat, logon, watch, idle) {
   const isShown = () => picture !== undefined && !connection.signal.aborted;
   const changed = settingsChanged(used, { launch }, isShown);
   const switched = new Promise((resolve) => connection.signal.addEventListener("abort", () => resolve("switched")));
-  const onDesktop = ({ canvas, painted }) => {
+  const onDesktop = ({ canvas, painted, isAgentless }) => {
     picture = canvas;
     if (!isReturn) {
       explainBlackPicture(canvas, connection.signal);
@@ -171,7 +171,7 @@ async function connect(seat, logon, watch, idle) {
       opening = Opening.ofLink(link);
     };
     awaitReplacement(painted).then(() => isShown() && reveal());
-    offerLogOff(seat.session, connection.signal, screen.focusScreen);
+    offerLogOff({ session: seat.session, isAgentless }, connection.signal, screen.focusScreen);
     showQuality(connection.signal);
     setTimeout(onChange, LOGON);
   };

@@ -21,13 +21,15 @@ export function hasLoggedOff(session) {
 
 /**
  * Offers to log off from a session until its connection ends.
- * @param {string} session
+ * @param {{ session: string, isAgentless?: boolean }} target
  * @param {AbortSignal} signal
  * @param {() => void} onClose called when the confirmation has closed
  */
-export function offerLogOff(session, signal, onClose) {
+export function offerLogOff({ session, isAgentless }, signal, onClose) {
   const button = /** @type {HTMLButtonElement} */ (required("log-off"));
   const dialog = /** @type {HTMLDialogElement} */ (required("log-off-dialog"));
+  // Without an agent, ending a session would only disconnect it and leave its applications running.
+  button.hidden = Boolean(isAgentless);
   button.disabled = false;
   button.onclick = () => dialog.showModal();
   dialog.onclose = onClose;

@@ -20,7 +20,7 @@ export async function showQuality(ended) {
   let times = [];
   for (await pause(INTERVAL); !ended.aborted; await pause(INTERVAL)) {
     times = document.hidden ? [] : [...times, await roundTrip()].slice(-SAMPLES);
-    if (times.length > 0 && !ended.aborted) {
+    if (times.length > 1 && !ended.aborted) {
       show([...times].sort((a, b) => a - b)[(times.length - 1) >> 1]);
     }
   }
