@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import {
-  CALCULATOR, MESSAGE, assertSameScreen, awaitInput, awaitRunning, closeWindow, sessionsOf
+  CALCULATOR, assertSameScreen, awaitInput, awaitRunning, closeWindow, sessionsOf
 } from "./application-checks.mjs";
 import { PORTAL } from "./application-clients.mjs";
 import { start } from "./lab-hosts.mjs";
@@ -32,8 +32,7 @@ export async function failBesideOthers(tab) {
   await awaitTitle(tab.page, "Calculator", "Text editor");
   await awaitInput(tab);
   await tab.picture("failed-launch-beside-others");
-  await closeWindow(tab, MESSAGE);
-  await tab.screen.awaitNoWindow(MESSAGE);
+  assert.deepEqual(await tab.screen.pids("gxmessage"), [], "the host does not repeat the page's message");
 }
 
 // The page was opened for the calculator, which is closed meanwhile: nothing here may start it again.

@@ -184,6 +184,18 @@ export async function closeLastApplication(client) {
 }
 
 export async function failToStart(client) {
+  if (client.kind === "tab") {
+    // A message on the host would keep the session open.
+    await client.showTiles();
+    await client.choose("Ledger");
+  } else {
+    await closeFailureMessage(client);
+  }
+  await client.awaitEnd(/Ledger. could not be started/);
+  await awaitNoSession(client);
+}
+
+async function closeFailureMessage(client) {
   await client.open("Ledger");
   const screen = await awaitScreen(client);
   const window = await screen.awaitWindow(MESSAGE);
@@ -191,8 +203,6 @@ export async function failToStart(client) {
   await client.picture("failed-launch");
   assert.match(await messageText(screen, window), /^Ledger could not be started\./);
   await screen.close(window);
-  await client.awaitEnd(/Ledger. could not be started/);
-  await awaitNoSession(client);
 }
 
 export async function showToHelpDesk(browser, { user, screen }) {

@@ -27,6 +27,8 @@ class Request:
     command: str = ""
     # For the type no-launch: whether the user may have the desktop.
     desktop: bool = False
+    # Whether the client tells the user of a failure, so that the helper does not.
+    quiet: bool = False
 
 
 @dataclass(frozen=True)
@@ -62,7 +64,8 @@ def parse_request(line: bytes) -> Optional[Request]:
     if kind == "application" and "command" not in text:
         return None
     resource = text.get("resource", "")
-    return Request(kind, text["launch"], resource, text.get("name") or resource, text.get("command", ""))
+    return Request(kind, text["launch"], resource, text.get("name") or resource, text.get("command", ""),
+                   quiet=fields.get("quiet") is True)
 
 
 def encode_state(state: State) -> bytes:

@@ -141,8 +141,11 @@ class Session:
         for request in self._desktops.values():
             self._failure = Failure(request, exit_code, error)
         resource = next(reversed(self._desktops), "")
+        if resource and self._desktops[resource].quiet:
+            self._workspace.prepare()
+        else:
+            self._show_failure(resource, "Desktop")
         self._desktops.clear()
-        self._show_failure(resource, "Desktop")
 
     def _when_ready(self, action: Callback) -> None:
         self._has_started = True
@@ -201,7 +204,8 @@ class Session:
             self._failure = failure
             # Each failure is reported, even if the next one replaces it at once.
             self._report()
-            self._show_failure(failure.request.resource, failure.request.name)
+            if not failure.request.quiet:
+                self._show_failure(failure.request.resource, failure.request.name)
 
     def _report(self) -> None:
         running = [*self._desktops, *self._applications.in_phase(Phase.RUNNING)]

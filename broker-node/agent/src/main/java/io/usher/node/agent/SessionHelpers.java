@@ -141,11 +141,12 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         if (xrdp.isPresent()) {
             String session = AgentResourceNames.session(ticket.session());
             Duration now = clock.sinceBoot();
-            idle.admitted(session, presence.expectsPortalLogon(session));
+            boolean isTab = presence.expectsPortalLogon(session);
+            idle.admitted(session, isTab);
             // A new desktop proves the password by itself.
             boolean awaitsLogon = owners.admitted(ticket, result, now)
                     && presence.desktop(session).isPresent();
-            launches.admitted(session, ticket.fence().toString(), result, awaitsLogon, now);
+            launches.admitted(session, ticket.fence().toString(), result, new Launches.Client(awaitsLogon, isTab), now);
         }
     }
 

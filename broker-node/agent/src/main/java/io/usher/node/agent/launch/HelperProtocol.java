@@ -31,8 +31,11 @@ final class HelperProtocol {
     private HelperProtocol() {}
 
     /** Returns the request for a launch, which the helper carries out once for each id. */
-    static String request(String id, Launch launch) {
+    static String request(String id, Launch launch, boolean isQuiet) {
         ObjectNode request = JSON.createObjectNode().put("launch", id);
+        if (isQuiet) {
+            request.put("quiet", true);
+        }
         String resource = launch.getResource().substring(launch.getResource().indexOf('/') + 1);
         ObjectNode complete = switch (launch.getKind()) {
             case KIND_APPLICATION ->

@@ -64,6 +64,14 @@ public final class Launches implements Closeable {
         void message(String key, String title, String text);
     }
 
+    /**
+     * The client that has presented a ticket.
+     *
+     * @param awaitsLogon whether its launch has to wait for {@link #loggedOn}
+     * @param showsFailures whether it tells the user of a failed launch by itself, as the portal's page does
+     */
+    public record Client(boolean awaitsLogon, boolean showsFailures) {}
+
     public Launches(Host host) {
         this.host = host;
     }
@@ -81,14 +89,13 @@ public final class Launches implements Closeable {
      *
      * @param session sessions/{session} of the ticket
      * @param fence identity of the ticket
-     * @param awaitsLogon whether its launch has to wait for {@link #loggedOn}
      * @param now time since boot
      */
-    public void admitted(String session, String fence, RedeemResult result, boolean awaitsLogon, Duration now) {
+    public void admitted(String session, String fence, RedeemResult result, Client client, Duration now) {
         isDesktopPublished = !result.getApplicationsOnly();
         if (result.hasLaunch()) {
             pending.computeIfAbsent(session, first -> new PendingLaunches(now))
-                    .add(new Pending(fence, result.getLaunch(), now, awaitsLogon));
+                    .add(new Pending(fence, result.getLaunch(), now, client.awaitsLogon(), client.showsFailures()));
         }
         update(now);
     }

@@ -25,15 +25,16 @@ final class PendingLaunches {
      * @param id its fence
      * @param admitted time since boot
      * @param isHeld whether it waits until its client has logged on
+     * @param isQuiet whether the helper shows no message if it fails
      */
-    record Pending(String id, Launch launch, Duration admitted, boolean isHeld) {
+    record Pending(String id, Launch launch, Duration admitted, boolean isHeld, boolean isQuiet) {
         /** Whether it starts its resource unless that runs already. */
         boolean opens() {
             return launch.getKind() == Launch.Kind.KIND_APPLICATION || launch.getKind() == Launch.Kind.KIND_DESKTOP;
         }
 
         String request() {
-            return HelperProtocol.request(id, launch);
+            return HelperProtocol.request(id, launch, isQuiet);
         }
     }
 
@@ -67,7 +68,7 @@ final class PendingLaunches {
                             || launch.launch()
                                     .getResource()
                                     .equals(last.launch().getResource())
-                    ? new Pending(launch.id(), launch.launch(), launch.admitted(), false)
+                    ? new Pending(launch.id(), launch.launch(), launch.admitted(), false, launch.isQuiet())
                     : launch);
         }
     }
