@@ -12,9 +12,9 @@ export async function compose(page, text, beforeConfirming = () => {}) {
   await composeInChromium(page, [{ code: "KeyN" }, "にほん", beforeConfirming, { code: "Enter" }], text);
 }
 
-// The acute accent of a German keyboard and then E, as browsers report them on Linux and macOS.
+// The acute accent of a German keyboard and then E, as Chromium reports them on Linux.
 export function composeAccent(page) {
-  return composeInChromium(page, [{ code: "Equal", key: "Dead" }, "´", () => {}, { code: "KeyE" }], "é");
+  return composeInChromium(page, [{ code: "Equal" }, "´", () => {}, { code: "KeyE" }], "é");
 }
 
 async function composeInChromium(page, [firstKey, draft, beforeConfirming, lastKey], text) {

@@ -2,17 +2,25 @@
 import { element } from "./dom.js";
 import { required } from "./elements.js";
 import { focusInsteadOfCanvas } from "./ironrdp/text-field.js";
-import { isModifier, keepKeyInOrder, releaseModifiers, restoreClipboard, typeText } from "./typing.js";
 import { text } from "./texts.js";
+import {
+  correctModifiers, isModifier, keepKeyInOrder, releaseModifiers, restoreClipboard, tapKey, typeText
+} from "./typing.js";
 
 /** The keyCode of a key that an input method has taken. It is the only sign on the first key of a composition. */
 const PROCESSED = 229;
 /** These switch the input method, and would otherwise type what the host's layout has in their place. */
 const MODE_KEYS = ["Hankaku", "Zenkaku", "ZenkakuHankaku", "KanjiMode", "HangulMode", "HanjaMode"];
+/** What a dead key shows while it waits for its letter. */
+const ACCENT = /^[`^~'"¨´¸°\u02c6-\u02dd]$/;
 
 // Linux and macOS compose accents too, but the host does that itself: it gets a dead key and the next one as keys.
 let followsDeadKey = false;
 let isAccent = false;
+/** The key that has begun a composition. Chromium on Linux reveals only afterwards that it is a dead key. */
+let firstKey = "";
+/** It also reports no modifier keys during a composition. */
+let mayHaveMissedModifiers = false;
 
 export function setUpInputMethod() {
   const field = /** @type {HTMLTextAreaElement} */ (element("textarea", {
@@ -24,13 +32,15 @@ export function setUpInputMethod() {
   focusInsteadOfCanvas(field);
   setUpSwitch(field);
   field.addEventListener("keydown", (event) => field.readOnly ? keepKeyInOrder(event) : onKeyDown(event));
-  field.addEventListener("keyup", (event) => {
-    isAccent &&= followsDeadKey;
-    keepKeyInOrder(event);
-  });
+  field.addEventListener("keyup", onKeyUp);
   field.addEventListener("blur", releaseModifiers);
   field.addEventListener("paste", (event) => event.preventDefault());
-  field.addEventListener("compositionstart", () => field.part.toggle("composing", !isAccent));
+  field.addEventListener("compositionupdate", ({ data }) => {
+    if (firstKey && ACCENT.test(data)) {
+      sendDeadKey();
+    }
+    field.part.toggle("composing", !isAccent);
+  });
   field.addEventListener("compositionend", () => commit(field));
   // Emoji pickers and dictation insert text without a composition.
   field.addEventListener("input", (event) => /** @type {InputEvent} */ (event).isComposing || commit(field));
@@ -63,13 +73,44 @@ function onKeyDown(event) {
     keepKeyInOrder(event);
     return;
   }
+  const isProcessed = event.isComposing || event.keyCode === PROCESSED;
+  mayHaveMissedModifiers ||= isProcessed;
+  checkModifiers(event);
   const isDeadKey = event.key === "Dead" && (followsDeadKey || !event.isComposing);
   isAccent = isDeadKey || followsDeadKey;
   followsDeadKey = isDeadKey;
-  if (!isAccent && (event.isComposing || event.keyCode === PROCESSED || isModeKey)) {
-    event.stopPropagation();
-  } else {
+  firstKey = isProcessed && !event.isComposing && !isAccent ? event.code : "";
+  if (!isProcessed && !isModeKey) {
     keepKeyInOrder(event);
+    return;
+  }
+  event.stopPropagation();
+  if (isAccent) {
+    tapKey(event.code);
+  }
+}
+
+/** @param {KeyboardEvent} event */
+function onKeyUp(event) {
+  if (event.key === "Dead" && firstKey && event.code === firstKey) {
+    sendDeadKey();
+  }
+  isAccent &&= followsDeadKey;
+  checkModifiers(event);
+  keepKeyInOrder(event);
+}
+
+function sendDeadKey() {
+  tapKey(firstKey);
+  firstKey = "";
+  isAccent = followsDeadKey = true;
+}
+
+/** @param {KeyboardEvent} event */
+function checkModifiers(event) {
+  if (mayHaveMissedModifiers) {
+    correctModifiers(event);
+    mayHaveMissedModifiers = event.shiftKey || event.ctrlKey || event.getModifierState("AltGraph");
   }
 }
 

@@ -58,8 +58,9 @@ export function isModifier(code) {
 
 /** @param {string} typed */
 export function typeText(typed) {
-  const last = queue[queue.length - 1];
-  if (queue.length > 1 && "text" in last) {
+  // Korean is confirmed syllable by syllable, which can be faster than the round trips.
+  const last = queue.slice(1).findLast((job) => !("isRelease" in job && job.isRelease));
+  if (last && "text" in last) {
     last.text += typed;
   } else {
     enqueue({ text: typed });
@@ -94,6 +95,27 @@ export function keepKeyInOrder(event) {
     sendKey(type, { code, repeat, ...Object.fromEntries(locks) });
   };
   enqueue({ run, isRelease });
+}
+
+/** @param {string} code is pressed and released, with the modifiers that are held */
+export function tapKey(code) {
+  inOrder(() => ["keydown", "keyup"].forEach((type) => sendKey(type, { code })));
+}
+
+/** @param {KeyboardEvent} event says which modifiers are really held */
+export function correctModifiers(event) {
+  // Windows presses Ctrl along with AltGr.
+  const altGr = event.getModifierState("AltGraph");
+  const held = { Shift: event.shiftKey, Control: event.ctrlKey || altGr, Alt: event.altKey || altGr };
+  const run = () => {
+    Object.entries(held).flatMap(([name, isHeld]) => isHeld ? [] : [`${name}Left`, `${name}Right`])
+      .forEach((code) => modifiers.delete(code) && sendKey("keyup", { code }));
+    if (held.Shift && !modifiers.has("ShiftLeft") && !modifiers.has("ShiftRight")) {
+      modifiers.add("ShiftLeft");
+      sendKey("keydown", { code: "ShiftLeft" });
+    }
+  };
+  enqueue({ run, isRelease: true });
 }
 
 /** For when the screen loses the focus, and so will not see the keys come up. */
