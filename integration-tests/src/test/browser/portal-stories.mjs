@@ -1,8 +1,9 @@
 // Real desktops in a tab: PortalStories.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { usher } from "./commands.mjs";
+import { compose, composeAccent } from "./input-method.mjs";
 import { restartAgent } from "./lab-hosts.mjs";
 import { movingAddress } from "./moving-address.mjs";
 import { changePassword } from "./new-password-steps.mjs";
@@ -12,6 +13,8 @@ import { getHelp } from "./portal-help-steps.mjs";
 import { leaveIdle } from "./portal-idle-steps.mjs";
 import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
 import { signIn, site, step, until, visit } from "./portal-steps.mjs";
+import { closeNotice, composeBetweenKeys, composeInTerminal, pasteEmoji } from "./portal-text-steps.mjs";
+import { logOffInTab, watchQuality } from "./portal-toolbar-steps.mjs";
 import {
   expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
 } from "./portal-workplace-steps.mjs";
@@ -55,6 +58,8 @@ async function firstLogon(browser) {
     assert.equal(await run(page, "alice", "id -un"), "alice");
   });
   await useSpecialKeys(page);
+  await watchQuality(page);
+  await logOffInTab(page);
 }
 
 async function clipboardAndFiles(browser) {
@@ -67,6 +72,9 @@ async function clipboardAndFiles(browser) {
     await until("the browser has the text", async () =>
       await page.evaluate(() => navigator.clipboard.readText()) === "desktop");
   });
+  await composeBetweenKeys(page, "desktop");
+  await composeInTerminal(page);
+  await pasteEmoji(page);
   await transferFiles(page);
 }
 
@@ -119,6 +127,8 @@ async function blockTransfers(browser) {
     await writeLocal("private");
     const seen = await run(page, "alice", "echo $(for i in 1 2 3 4; do sleep .5; xclip -o -sel c; done)");
     assert.equal(seen, "public".repeat(4));
+    await compose(page, "日本");
+    await closeNotice(page, "can’t be typed here");
     await expectNoUploads(page, "doesn’t allow uploads");
   });
   await step("she hears a tone, although transfers are blocked", () => hearATone(page));
@@ -212,8 +222,12 @@ async function identityProvider(browser) {
     await page.locator("#sign-in").click();
     await open(page);
     await page.mouse.click(300, 260);
-    await type(page, "touch yes\n");
-    await until("the key of y has written a z", () => existsSync(join(site.homes[0], "bob", "zes")));
+    await type(page, "touch yes");
+    await composeAccent(page);
+    await type(page, "\n");
+    // The terminal's encoding follows this machine's locale.
+    const files = () => ["utf8", "latin1"].flatMap((encoding) => readdirSync(join(site.homes[0], "bob"), encoding));
+    await until("he has typed a z and an accent", () => files().includes("zesé"));
     const tiles = await page.context().newPage();
     await tiles.goto(portal);
     await tiles.getByRole("button", { name: "Sign out" }).click();

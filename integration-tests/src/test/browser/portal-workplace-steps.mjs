@@ -7,6 +7,7 @@ import { buffer } from "node:stream/consumers";
 import { withFirefox } from "./firefox.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
 import { picture, signIn, site, step, until, visit } from "./portal-steps.mjs";
+import { composeBetweenKeys } from "./portal-text-steps.mjs";
 
 // What a file manager does to paste and to copy.
 const PASTE = `cp "$(xclip -o -sel c -t text/uri-list | tr -d '\\r' | cut -c 8-)" . && echo pasted`;
@@ -156,6 +157,7 @@ export function workInFirefox(portal) {
       await page.keyboard.press("Control+u");
       return await run(page, "alice", "echo $(xclip -o -sel c)") === "Grüße aus Firefox";
     });
+    await composeBetweenKeys(page, "Grüße aus Firefox");
     await drop(page, "fox.txt", 1);
     await until("the desktop has the file", async () =>
       (await run(page, "alice", "echo $(xclip -o -sel c -t text/uri-list)")).endsWith("/fox.txt"));

@@ -1,5 +1,6 @@
 // The tab follows an application while its window is covered, restored and maximized: TabStories.
 import assert from "node:assert/strict";
+import { compose } from "./input-method.mjs";
 import { inSession, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
 
@@ -22,6 +23,11 @@ await withPage(async (page) => {
 
   await page.reload();
   await awaitMatch(page, user);
+  await page.mouse.click(300, 300);
+  await compose(page, "日本😀");
+  await page.keyboard.press("x");
+  await page.keyboard.press("Control+a");
+  assert.equal(await inSession(user, "timeout 60 sh -c 'until xclip -o; do sleep 0.2; done'"), "日本😀x");
   await page.screenshot({ path: "target/pictures/tab-application.png" });
   assert.deepEqual([...crashes, ...page.faults], []);
 }, { viewport: { width: 1100, height: 700 } });

@@ -1,4 +1,4 @@
-// The help desk sees a desktop of an unusual size, survives a crash of its viewer, and types: TabStories.
+// The help desk sees a desktop of an unusual size, survives a crash of its viewer and a resize, and types: TabStories.
 import assert from "node:assert/strict";
 import { newPage } from "./browser.mjs";
 import { inSession, open, signIn, usher, withPage } from "./installed-site.mjs";
@@ -27,14 +27,18 @@ async function click(page, title, [left, up]) {
 async function allow(page, helper, status) {
   await helper.locator("#headline:has-text('to agree'), #action:visible").waitFor();
   assert.match(await helper.locator("#curtain").innerText(), status);
-  await click(page, "Allow remote help", [45, 22]);
-  await awaitWindow(user, "Your screen is shared");
+  await awaitWindow(user, "Fernhilfe zulassen");
+  assert.match(await inSession(user, `pgrep -a -u ${user} gxmessage`), / admin von Ihrem Helpdesk/);
+  await click(page, "Fernhilfe zulassen", [45, 22]);
+  await awaitWindow(user, "Ihr Bildschirm ist freigegeben");
   assert.equal((await awaitMatch(helper, user)).size, "1004x601");
 }
 
 await withPage(async (page, browser) => {
   await page.addInitScript(() => localStorage.setItem("keyboard", "de"));
   await signIn(page, portal, user, password);
+  // For the next page. The host itself is not German.
+  await page.evaluate(() => localStorage.setItem("language", "de"));
   const [launch] = await Promise.all([page.waitForResponse("**/api/launch"), open(page, "desktop")]);
   const session = (await launch.json()).session.replace("sessions/", "");
   await inSession(user, "xev -event keyboard -geometry 200x200+150+100 >keys 2>&1 &");
@@ -51,6 +55,10 @@ await withPage(async (page, browser) => {
 
   await crashAndAwaitRestart(helper);
   await allow(page, helper, /The viewer crashed and was restarted/);
+
+  await page.setViewportSize({ width: 1060, height: 600 });
+  await helper.locator("canvas[width='1060']").waitFor();
+  assert.equal((await awaitMatch(helper, user)).size, "1060x560");
 
   await click(helper, "Event Tester", [50, 50]);
   for (const key of Object.keys(KEYS)) {
