@@ -81,6 +81,7 @@ function onKeyDown(event) {
   followsDeadKey = isDeadKey;
   firstKey = isProcessed && !event.isComposing && !isAccent ? event.code : "";
   if (!isProcessed && !isModeKey) {
+    mayHaveMissedModifiers &&= event.shiftKey || event.ctrlKey || event.getModifierState("AltGraph");
     keepKeyInOrder(event);
     return;
   }
@@ -110,7 +111,6 @@ function sendDeadKey() {
 function checkModifiers(event) {
   if (mayHaveMissedModifiers) {
     correctModifiers(event);
-    mayHaveMissedModifiers = event.shiftKey || event.ctrlKey || event.getModifierState("AltGraph");
   }
 }
 
