@@ -13,6 +13,7 @@ const SOUND = chunk(1005, [...words(7, 20), ...Array(20).fill(0)]);
 const NO_SOUND = chunk(1004, words(0x50, 2, 0, 0, 0, 0));
 const POINTER = fastPath(8, words(5, 5));
 const BITMAP = fastPath(1, [...words(1, 1, 0, 0, 0, 0, 1, 1, 32, 0, 4), 1, 2, 3, 4]);
+const FONT_MAP = onChannel(1003, words(26, 0x17, 1002, 0, 0, 0x100, 0, 0x28, 0, 0, 0, 3, 4));
 const EMPTY = [300, 200, 0, 0];
 const RED_PIXEL = frame([[0, 0, 1, 1]], [encodeTile(() => [255, 0, 0], 0, 0)]);
 console.warn = () => {};
@@ -46,10 +47,10 @@ test("empty rectangles add nothing to the others of their region", () => {
     packet(frame([drawn, drawn, drawn])));
 });
 
-test("the client draws other codecs, a frame with headers, and a frame that would overtake those", () => {
+test("the client draws other codecs, and a frame that would overtake those or its own start", () => {
   const canvas = newCanvas(1, 2);
   const filter = newStream({ canvas, decoder });
-  for (const earlier of [BITMAP, packet(frame([EMPTY]), 0), packet([...SYNC, ...RED_PIXEL])]) {
+  for (const earlier of [BITMAP, packet(frame([EMPTY]), 0), FONT_MAP]) {
     const message = [...earlier, ...packet(RED_PIXEL)];
     assert.deepEqual(filter(message), message);
   }
@@ -58,15 +59,16 @@ test("the client draws other codecs, a frame with headers, and a frame that woul
   assert.ok(canvas.data[0] > 250);
 });
 
-test("the client gets the canvas before it draws again, and keeps it the third time", () => {
+test("the client gets the canvas and the headers before it draws again, and takes over the third time", () => {
   const canvas = newCanvas(1, 2);
   const filter = newStream({ canvas, decoder });
   for (let round = 0; round < 3; round++) {
-    assert.deepEqual(filter(packet(RED_PIXEL)), []);
+    assert.deepEqual(filter(packet([...round === 0 ? SYNC : [], ...RED_PIXEL])), []);
     const [red, green, blue] = canvas.data;
-    const picture = fastPath(4, [...words(1, 0, 0, 1, 2, 32, 0, 1, 2, 8, 0), 0, 0, 0, 0, blue, green, red, 255]);
+    const picture = fastPath(4, [...words(6, 0, 0, 1, 2, 32, 0, 1, 2, 8, 0), 0, 0, 0, 0, blue, green, red, 255]);
     assert.deepEqual(filter(BITMAP, BITMAP), [...picture, ...BITMAP, ...BITMAP]);
   }
+  assert.deepEqual(filter(packet(RED_PIXEL)), packet([...SYNC, ...RED_PIXEL]));
   assert.deepEqual(filter(packet(RED_PIXEL)), packet(RED_PIXEL));
 });
 

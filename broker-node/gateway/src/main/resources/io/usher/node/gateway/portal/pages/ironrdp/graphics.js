@@ -2,8 +2,7 @@
  * Decides whether an update is drawn by remotefx.js or by the RDP client.
  *
  * The client repaints whole rows from its own copy of the screen, which lacks what remotefx.js has drawn. So it gets
- * the canvas back before it draws again, and a host that keeps mixing codecs is left to it. It also draws every frame
- * with the codec's headers, usually only the first, so that it can take over at any time.
+ * the canvas back before it draws again, and a host that keeps mixing codecs is left to it.
  *
  * Defect: see remotefx.js.
  * Remove with it.
@@ -11,15 +10,16 @@
 import { Reader, fourBytes, join, twoBytes } from "./bytes.js";
 import { ignoreEmptyRegions } from "./empty-regions.js";
 import { cropBitmaps } from "./padded-bitmaps.js";
-import { hasHeaders } from "./remotefx-message.js";
+import { headersOf } from "./remotefx-message.js";
 
 /** @typedef {import("./packets.js").Update} Update */
+/** @typedef {import("./remotefx-message.js").Rectangle & { depth: number, codec: number, data: Uint8Array }} Bits */
 
 export const BITMAP = 1;
 const SURFACE_COMMANDS = 4;
 
 // Surface commands: MS-RDPBCGR 2.2.9.2.
-const SET_SURFACE_BITS = 1;
+const STREAM_SURFACE_BITS = 6;
 const FRAME_MARKER = 4;
 const FRAME_BEGIN = 0;
 const HAS_EXTENDED_HEADER = 1;
@@ -38,6 +38,8 @@ export class Graphics {
   #decoder;
   #handovers = 0;
   #isClientStale = false;
+  /** @type {Uint8Array} the codec's headers, which come with the first frame, until the client has got them */
+  #headers = new Uint8Array();
   /** Whether the client has yet to draw something, which would cover a later frame. */
   #isClientBusy = false;
   #isStopped = false;
@@ -55,6 +57,11 @@ export class Graphics {
 
   clientCaughtUp() {
     this.#isClientBusy = false;
+  }
+
+  /** The client clears the canvas when it starts. */
+  clientWillStart() {
+    this.#isClientBusy = true;
   }
 
   stop() {
@@ -76,11 +83,11 @@ export class Graphics {
     }
     const passed = [];
     for (const input = new Reader(data); input.remaining > 0;) {
-      const start = input.position;
       if (input.u16() === FRAME_MARKER) {
         this.#markFrame(input.u16(), input.remaining > 0 ? input.u32() : 0);
-      } else if (!this.#drawBits(input)) {
-        passed.push(...this.#leaveToClient({ code, data: data.subarray(start, input.position) }));
+      } else {
+        const bits = readBits(input);
+        passed.push(...bits.codec === REMOTEFX ? this.#drawRemoteFx(bits) : this.#leaveToClient(asUpdate(bits)));
       }
     }
     return passed;
@@ -98,30 +105,24 @@ export class Graphics {
     }
   }
 
-  /**
-   * Reads a surface bits command, and returns whether it has been drawn.
-   * @param {Reader} input
-   */
-  #drawBits(input) {
-    const origin = { x: input.u16(), y: input.u16() };
-    const flags = input.skip(5).u8();
-    const codec = input.skip(1).u8();
-    const length = input.skip(4).u32();
-    const message = input.skip(flags & HAS_EXTENDED_HEADER ? EXTENDED_HEADER : 0).take(length);
-    if (codec !== REMOTEFX) {
-      return false;
-    }
-    if (this.#decoder && !this.#isClientBusy && !hasHeaders(message)) {
+  /** @param {Bits} bits */
+  #drawRemoteFx(bits) {
+    const headers = headersOf(bits.data);
+    const frame = bits.data.subarray(headers.length);
+    this.#headers = headers.length > 0 ? headers.slice() : this.#headers;
+    if (this.#decoder && !this.#isClientBusy) {
       try {
-        this.#decoder.draw(message, origin, this.#context);
+        this.#decoder.draw(frame, bits, this.#context);
         this.#isClientStale = true;
-        return true;
+        return [];
       } catch (error) {
         this.#giveUpDecoder(error);
       }
     }
-    ignoreEmptyRegions(message);
-    return false;
+    ignoreEmptyRegions(frame);
+    const data = join([this.#headers, frame]);
+    this.#headers = new Uint8Array();
+    return this.#leaveToClient(asUpdate({ ...bits, data }));
   }
 
   /** @param {Update} update */
@@ -134,7 +135,7 @@ export class Graphics {
     if (++this.#handovers === MAX_HANDOVERS) {
       this.#giveUpDecoder("the host mixes codecs");
     }
-    return [asUpdate(this.#context.getImageData(0, 0, this.#canvas.width, this.#canvas.height)), update];
+    return [asUpdate(asBits(this.#context.getImageData(0, 0, this.#canvas.width, this.#canvas.height))), update];
   }
 
   /** @param {unknown} cause */
@@ -149,10 +150,29 @@ export class Graphics {
 }
 
 /**
+ * @param {Reader} input behind the type of a surface bits command
+ * @returns {Bits}
+ */
+function readBits(input) {
+  const [x, y] = [input.u16(), input.u16()];
+  const [depth, flags, , codec] = input.skip(4).take(4);
+  const [width, height, length] = [input.u16(), input.u16(), input.u32()];
+  const data = input.skip(flags & HAS_EXTENDED_HEADER ? EXTENDED_HEADER : 0).take(length);
+  return { x, y, width, height, depth, codec, data };
+}
+
+/** @param {Bits} bits */
+function asUpdate({ x, y, width, height, depth, codec, data }) {
+  const header = [...[STREAM_SURFACE_BITS, x, y, x + width, y + height].flatMap(twoBytes), depth, 0, 0, codec,
+    ...[width, height].flatMap(twoBytes), ...fourBytes(data.length)];
+  return { code: SURFACE_COMMANDS, data: join([header, data]) };
+}
+
+/**
  * RDP has the bottom row first, and blue before red.
  * @param {ImageData} picture
  */
-function asUpdate({ width, height, data }) {
+function asBits({ width, height, data }) {
   const pixels = new Uint8Array(data.length);
   for (let row = 0; row < height; row++) {
     pixels.set(data.subarray(4 * width * row, 4 * width * (row + 1)), 4 * width * (height - 1 - row));
@@ -162,7 +182,5 @@ function asUpdate({ width, height, data }) {
     pixels[at] = pixels[at + 2];
     pixels[at + 2] = red;
   }
-  const header = [...[SET_SURFACE_BITS, 0, 0, width, height].flatMap(twoBytes), 32, 0, 0, UNCOMPRESSED,
-    ...[width, height].flatMap(twoBytes), ...fourBytes(pixels.length)];
-  return { code: SURFACE_COMMANDS, data: join([header, pixels]) };
+  return { x: 0, y: 0, width, height, depth: 32, codec: UNCOMPRESSED, data: pixels };
 }

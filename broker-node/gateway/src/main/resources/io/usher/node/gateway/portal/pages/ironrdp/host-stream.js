@@ -17,6 +17,8 @@ const DATA = 0x17;
 const SHARE_ID = 6;
 const DATA_TYPE = 14;
 const UPDATE = 2;
+/** The last packet of the connection sequence. */
+const FONT_MAP = 0x28;
 const DATA_HEADER = 18;
 
 /**
@@ -83,6 +85,8 @@ export class HostStream {
       if (littleEndian(data, 2) === DEMAND_ACTIVE) {
         this.#acks.activate(data.slice(SHARE_ID, SHARE_ID + 4));
         this.#text?.activate(data);
+      } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === FONT_MAP) {
+        this.#graphics.clientWillStart();
       } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === UPDATE && data[DATA_HEADER] === BITMAP) {
         return this.#onUpdate({ code: BITMAP, data: data.subarray(DATA_HEADER) });
       }

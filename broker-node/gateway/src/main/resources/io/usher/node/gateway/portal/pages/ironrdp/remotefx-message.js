@@ -1,5 +1,5 @@
 // Reads the blocks of a RemoteFX message (MS-RDPRFX 2.2.2). A malformed one causes a RangeError.
-import { Reader, littleEndian } from "./bytes.js";
+import { Reader } from "./bytes.js";
 
 /** @typedef {{ x: number, y: number, width: number, height: number }} Rectangle */
 /** @typedef {{ x: number, y: number, components: { data: Uint8Array, quantization: Uint8Array }[] }} Tile */
@@ -22,9 +22,19 @@ const MAX_TILES = 128 * 128;
 /** Each rectangle is compared with each row of tiles. */
 const MAX_RECTANGLES = 4096;
 
-/** @param {Uint8Array} message */
-export function hasHeaders(message) {
-  return littleEndian(message, 0) !== FRAME_BEGIN;
+/**
+ * Returns the blocks before the first frame.
+ * @param {Uint8Array} message
+ */
+export function headersOf(message) {
+  let length = 0;
+  for (const { type, body } of blocks(new Reader(message))) {
+    if (type === FRAME_BEGIN) {
+      break;
+    }
+    length += BLOCK_HEADER + body.remaining;
+  }
+  return message.subarray(0, length);
 }
 
 /** @param {Reader} input */
