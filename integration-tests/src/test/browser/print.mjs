@@ -75,6 +75,7 @@ async function printWhileAway(page) {
   await inSession(user, `echo '${POSTSCRIPT}' | lp -t first && echo Unwanted | lp -t second`);
   await until(`test -s ${PRINTOUTS}/second.pdf`);
   assert.equal(await inSession(user, `ls -A ${PRINTOUTS}`), "first.pdf\nsecond.pdf");
+  await until("wmctrl -lx | grep -q usher-message");
   await page.goBack();
   await awaitScreen(page);
   assert.equal(await printedText(page, "first.pdf"), "Kept");
