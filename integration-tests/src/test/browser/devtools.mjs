@@ -5,15 +5,15 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const FLAGS = ["--headless", "--remote-debugging-pipe", "--no-first-run", "--no-proxy-server", "--disable-quic",
+const FLAGS = ["--test-type", "--remote-debugging-pipe", "--no-first-run", "--no-proxy-server", "--disable-quic",
   "--disable-background-networking", "--disable-component-update", "--disable-sync",
   ...process.getuid?.() === 0 ? ["--no-sandbox"] : []];
 
 // Resolves with one page: "send" gives it a command, and "evaluate" calls a function in it.
-export async function startChromium(flags) {
+export async function startChromium(display, flags) {
   const profile = mkdtempSync(join(tmpdir(), "usher-chromium-"));
   const browser = spawn("chromium", [...FLAGS, `--user-data-dir=${profile}`, ...flags],
-    { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
+    { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"], env: { ...process.env, DISPLAY: display } });
   const waiting = new Map();
   let unfinished = "";
   browser.stdio[4].setEncoding("utf8").on("data", (text) => {
@@ -38,6 +38,16 @@ export async function startChromium(flags) {
     async evaluate(action, ...values) {
       const expression = `(${action})(...${JSON.stringify(values)})`;
       return (await send("Runtime.evaluate", { expression, awaitPromise: true, returnByValue: true })).result.value;
+    },
+    async cpuSeconds() {
+      return (await command("SystemInfo.getProcessInfo")).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+    },
+    // Gives the page this size.
+    async resize(width, height) {
+      const [sides, bars] = await this.evaluate(() => [outerWidth - innerWidth, outerHeight - innerHeight]);
+      const { windowId } = await command("Browser.getWindowForTarget", { targetId });
+      await command("Browser.setWindowBounds",
+        { windowId, bounds: { left: 0, top: 0, width: width + sides, height: height + bars } });
     },
     async close() {
       // After a signal, the browser's child processes would still write to the profile.

@@ -1,64 +1,88 @@
-// Measures one desktop in a tab through each gateway in turn, on loopback and on a home line: scripts/bench --tab.
+// Measures one desktop in a tab through each gateway in turn, on loopback and on slower lines: scripts/bench --tab.
+import assert from "node:assert/strict";
 import { X509Certificate, createHash } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { startChromium } from "./devtools.mjs";
+import { startMonitor } from "./monitor.mjs";
 import { site, until } from "./portal-steps.mjs";
 import { slowLine } from "./slow-line.mjs";
 
-const [ROUNDS, KEYS, WATCHED_SECONDS] = [5, 6, 3];
-const HOME_LINE = { megabits: 20, roundTrip: 40 };
+const [ROUNDS, KEYS, WATCHED_SECONDS] = [3, 8, 3];
+const CASES = [
+  { name: "loopback", size: [1280, 720], withText: true },
+  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true },
+  { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 } },
+  { name: "loopback, full HD", size: [1920, 1080] }];
+const TOOLBAR = 40;
+// Rows of the desktop, as left, top and width.
+const [PROMPT, MOVING] = [[70, 176, 100], [70, 427, 400]];
 const LETTER = { key: "x", code: "KeyX", windowsVirtualKeyCode: 88 };
 const BACKSPACE = { key: "Backspace", code: "Backspace", windowsVirtualKeyCode: 8 };
 
 // Runs in each page before its scripts.
 function watch() {
-  addEventListener("keydown", (event) => globalThis.onKey?.(event), true);
+  globalThis.received = 0;
+  globalThis.WebSocket = class extends WebSocket {
+    constructor(url) {
+      super(url);
+      this.addEventListener("message", ({ data, isTrusted }) =>
+        globalThis.received += isTrusted && data.byteLength || 0);
+    }
+  };
+  addEventListener("pointermove", (event) =>
+    globalThis.corner = [event.screenX - event.clientX, event.screenY - event.clientY]);
   // Nobody would answer the question before the page is left.
   addEventListener("beforeunload", (event) => event.stopImmediatePropagation());
   const canvas = () => document.querySelector("iron-remote-desktop")?.shadowRoot.querySelector("canvas");
-  globalThis.look = (...area) => new Uint32Array(canvas().getContext("2d").getImageData(...area).data.buffer);
+  const look = (...area) => new Uint32Array(canvas().getContext("2d").getImageData(...area).data.buffer);
   const poll = setInterval(() => {
     // Letters in the terminal have many shades.
-    if (canvas() && document.querySelector("#curtain").hidden && new Set(globalThis.look(70, 90, 150, 60)).size > 12) {
+    if (canvas() && document.querySelector("#curtain").hidden && new Set(look(70, 90, 150, 60)).size > 12) {
       globalThis.shownAt = Date.now();
       clearInterval(poll);
     }
   }, 10);
 }
 
-// Runs in the page: the time from the next key to a change in the line of the prompt.
-async function timeNextKey() {
-  const line = () => globalThis.look(70, 160, 600, 24);
-  const before = line();
-  const { timeStamp } = await new Promise((resolve) => { globalThis.onKey = resolve; });
-  while (line().every((pixel, at) => pixel === before[at])) {
-    if (performance.now() - timeStamp > 10_000) {
-      throw new Error("the key did not change the picture");
+// The median time from a key to its echo. Irregular pauses keep the keys out of step with the frames.
+async function timeKeys(page, look) {
+  const times = [];
+  while (times.length < KEYS) {
+    await pause(60 + times.length * 37 % 100);
+    const [before, start] = [look(PROMPT), performance.now()];
+    const key = times.length % 2 ? BACKSPACE : LETTER;
+    const sent = Promise.all(["keyDown", "keyUp"].map((type) => page.send("Input.dispatchKeyEvent", { type, ...key })));
+    while (look(PROMPT).equals(before)) {
+      assert.ok(performance.now() - start < 10_000, "the key did not change the picture");
+      await pause(2);
     }
-    await new Promise((resolve) => setTimeout(resolve));
+    times.push(performance.now() - start);
+    await sent;
   }
-  return performance.now() - timeStamp;
+  return median(times);
 }
 
-async function timeKey(page, key) {
-  const time = page.evaluate(timeNextKey);
-  await pause(100);
-  await Promise.all(["keyDown", "keyUp"].map((type) => page.send("Input.dispatchKeyEvent", { type, ...key })));
-  return time;
-}
+const setMotion = (kind) => writeFileSync(join(site.homes[0], "alice", "motion"), kind);
 
-// Runs in the page: how often a second the screen shows another picture.
-async function frameRate(seconds) {
-  let [frames, before] = [0, ""];
-  for (const end = performance.now() + 1_000 * seconds; performance.now() < end;) {
-    await new Promise(requestAnimationFrame);
-    const now = globalThis.look(70, 420, 200, 8).join();
-    frames += Number(now !== before);
+async function watchMotion(page, look, kind) {
+  setMotion(kind);
+  await pause(1_500);
+  const totals = async () => [await page.evaluate(() => globalThis.received), await page.cpuSeconds(), Date.now()];
+  const start = await totals();
+  let frames = 0;
+  for (let before = look(MOVING); Date.now() < start[2] + 1_000 * WATCHED_SECONDS; await pause(5)) {
+    const now = look(MOVING);
+    frames += Number(!now.equals(before));
     before = now;
   }
-  return frames / seconds;
+  const [bytes, cpuSeconds, milliseconds] = (await totals()).map((total, at) => total - start[at]);
+  return {
+    [`moving ${kind}, frames a second`]: frames / WATCHED_SECONDS,
+    [`moving ${kind}, Mbit/s`]: 8 * bytes / milliseconds / 1_000,
+    [`moving ${kind}, browser in % of a core`]: 100_000 * cpuSeconds / milliseconds
+  };
 }
 
 // A page that is being replaced cannot answer.
@@ -79,26 +103,30 @@ async function openWorkspace(page, port) {
   await pause(1_000);
 }
 
-async function measure(page, port) {
+// Returns the time from the click to the picture.
+async function openDesktop(page, port) {
   await openWorkspace(page, port);
   const clicked = await page.evaluate(() => {
     document.querySelector(".tile a").click();
     return Date.now();
   });
-  const picture = await awaitInPage(page, "the desktop is shown", () => globalThis.shownAt) - clicked;
+  return await awaitInPage(page, "the desktop is shown", () => globalThis.shownAt) - clicked;
+}
+
+async function measure(page, port, { size, withText }) {
+  const figures = { "click to picture, ms": await openDesktop(page, port) };
   // In earlier releases, only the pointer gives the desktop the focus.
   await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", x: 900, y: 200 });
-  await pause(1_000);
-  const keys = [];
-  while (keys.length < KEYS) {
-    keys.push(await timeKey(page, keys.length % 2 ? BACKSPACE : LETTER));
-  }
-  const flag = join(site.homes[0], "alice", "moving");
-  writeFileSync(flag, "1");
   await pause(500);
-  const frames = await page.evaluate(frameRate, WATCHED_SECONDS);
-  writeFileSync(flag, "");
-  return { "click to picture, ms": picture, "key to picture, ms": median(keys), "frames a second": frames };
+  assert.deepEqual(await page.evaluate(() => [innerWidth, innerHeight]), [size[0], size[1] + TOOLBAR]);
+  const [left, top] = await page.evaluate(() => globalThis.corner);
+  const look = ([x, y, width]) => monitor.row(left + x, top + TOOLBAR + y, width);
+  figures["key to picture, ms"] = await timeKeys(page, look);
+  Object.assign(figures, await watchMotion(page, look, "picture"));
+  figures["key to picture during motion, ms"] = await timeKeys(page, look);
+  Object.assign(figures, withText && await watchMotion(page, look, "text"));
+  setMotion("");
+  return figures;
 }
 
 const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
@@ -112,41 +140,44 @@ function spread(values, digits) {
 function report(line, results) {
   for (const figure of Object.keys(results[0][0])) {
     const [own, other] = results.map((rounds) => rounds.map((round) => round[figure]));
-    const beside = other && `; beside ${spread(other, 0)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
-    console.log(`${line}, ${figure}: ${spread(own, 0)}${beside ?? ""}`);
+    const digits = figure.includes("Mbit/s") ? 1 : 0;
+    const beside = other &&
+      `; beside ${spread(other, digits)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
+    console.log(`${line}, ${figure}: ${spread(own, digits)}${beside ?? ""}`);
   }
 }
 
-// A second terminal, in which text scrolls 60 times a second while a file is not empty.
 const card = join(site.homes[0], "../etc/xrdp/card.sh");
-writeFileSync(card, `xterm -fa Monospace -fs 12 -geometry 100x16+60+380 -e python3 -c '
-import base64, os, time
-while True:
-    time.sleep(1 / 60)
-    if os.path.exists("moving") and os.path.getsize("moving"):
-        print(base64.b64encode(os.urandom(72)).decode())' &\nsleep 1\n${readFileSync(card, "utf8")}`);
+copyFileSync(new URL("../python/motion.py", import.meta.url), join(card, "../motion.py"));
+writeFileSync(card, `python3 /etc/xrdp/motion.py &\n${readFileSync(card, "utf8")}`);
+setMotion("");
 
 // Chromium caches nothing from a server whose certificate it does not trust.
 const key = new X509Certificate(readFileSync(site.certificate)).publicKey.export({ type: "spki", format: "der" });
 const trust = `--ignore-certificate-errors-spki-list=${createHash("sha256").update(key).digest("base64")}`;
-const page = await startChromium([trust]);
+const monitor = await startMonitor();
+const page = await startChromium(monitor.display, [trust]);
 try {
   await page.send("Page.enable");
-  await page.send("Emulation.setDeviceMetricsOverride",
-    { width: 1280, height: 800, deviceScaleFactor: 1, mobile: false });
   await page.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${watch})()` });
-  const direct = site.gateways.map(({ port }) => port);
-  const fromHome = await Promise.all(direct.map((port) => slowLine(port, HOME_LINE)));
-  for (const [line, ports] of [["loopback", direct], ["20 Mbit/s, 40 ms", fromHome]]) {
+  for (const terms of CASES) {
+    const { name, size, line } = terms;
+    const ports = await Promise.all(site.gateways.map(({ port }) => line ? slowLine(port, line) : port));
+    await openWorkspace(page, ports[0]);
+    await page.resize(size[0], size[1] + TOOLBAR);
+    // Fills the cache.
+    for (const port of ports) {
+      await openDesktop(page, port);
+    }
     const results = ports.map(() => []);
-    // The first round fills the cache, and does not count.
-    for (let round = 0; round <= ROUNDS; round++) {
+    for (let round = 0; round < ROUNDS; round++) {
       for (const [gateway, port] of ports.entries()) {
-        results[gateway].push(await measure(page, port));
+        results[gateway].push(await measure(page, port, terms));
       }
     }
-    report(line, results.map((rounds) => rounds.slice(1)));
+    report(name, results);
   }
 } finally {
   await page.close();
+  await monitor.close();
 }

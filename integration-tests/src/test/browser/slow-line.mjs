@@ -3,6 +3,9 @@ import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 
+// What arrives at once: a few packets.
+const PIECE = 4_096;
+
 // Resolves with the port at its near end.
 export async function slowLine(port, { megabits, roundTrip }) {
   // All connections share each direction.
@@ -14,7 +17,12 @@ export async function slowLine(port, { megabits, roundTrip }) {
       const due = Math.max(direction.freeAt, opensAt) + roundTrip / 2;
       last = last.then(() => due > performance.now() && pause(due - performance.now())).then(action);
     }
-    from.on("data", (bytes) => later(bytes.length, () => to.write(bytes)));
+    from.on("data", (bytes) => {
+      for (let at = 0; at < bytes.length; at += PIECE) {
+        const piece = bytes.subarray(at, at + PIECE);
+        later(piece.length, () => to.write(piece));
+      }
+    });
     from.on("close", () => later(0, () => to.end()));
     from.on("error", () => to.destroy());
   }

@@ -99,7 +99,7 @@ class TabBenchmark {
         Path table = Path.of("target", "tab-speed.txt");
         Files.writeString(table, PortalScript.run(test.folder(), "portal-speed.mjs", stage.cluster(), facts));
 
-        assertThat(table).content().contains("40 ms, frames a second");
+        assertThat(table).content().contains("full HD, moving picture, frames a second");
     }
 
     @Test
