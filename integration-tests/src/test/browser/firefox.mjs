@@ -9,12 +9,13 @@ const QUIET = { "network.proxy.type": 1, "network.proxy.ssl": "127.0.0.1", "netw
   "network.proxy.allow_bypass": false, "network.dns.disablePrefetch": true, "network.trr.mode": 5 };
 
 // Runs a story with a browser, and closes the browser however the story ends.
-export async function withFirefox(story) {
+export async function withFirefox(story, labAddress = "") {
   const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, "firefox")).find(existsSync);
   if (!executablePath) {
     throw new Error("expected firefox on the PATH, found none; scripts/test --full installs it");
   }
-  const browser = await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs: QUIET });
+  const firefoxUserPrefs = { ...QUIET, "network.proxy.no_proxies_on": labAddress };
+  const browser = await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs });
   try {
     return await story(browser);
   } finally {

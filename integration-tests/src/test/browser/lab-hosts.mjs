@@ -10,7 +10,7 @@ import { site, until } from "./portal-steps.mjs";
 // Returns what a command printed. With "otherwise", that is the result of a command that fails.
 export async function output([program, ...words], otherwise) {
   try {
-    return (await promisify(execFile)(program, words, { timeout: 60_000 })).stdout.trim();
+    return (await promisify(execFile)(program, words, { timeout: 60_000, maxBuffer: 64 << 20 })).stdout.trim();
   } catch (error) {
     if (otherwise === undefined) {
       throw error;

@@ -1,9 +1,14 @@
 // The tab follows an Xfce desktop while windows are covered and maximized: TabStories.
 import assert from "node:assert/strict";
+import { newPage } from "./browser.mjs";
+import { checkDecoder } from "./decoder-steps.mjs";
+import { withFirefox } from "./firefox.mjs";
 import { inSession, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
+const shell = (line) => inSession(user, line);
+const viewport = { width: 1100, height: 700 };
 
 await withPage(async (page) => {
   const crashes = await watchCrashes(page);
@@ -25,6 +30,16 @@ await withPage(async (page) => {
   await inSession(user, "top -b -n 5 -d 0.2 >lines");
   await inSession(user, "wmctrl -a Covered");
   await awaitMatch(page, user, picture);
+  await checkDecoder(page, shell, "fast");
   await page.screenshot({ path: "target/pictures/tab-desktop.png" });
   assert.deepEqual([...crashes, ...page.faults], []);
-}, { viewport: { width: 1100, height: 700 } });
+}, { viewport });
+
+await withFirefox(async (browser) => {
+  const page = await newPage(browser, { ignoreHTTPSErrors: true, viewport });
+  page.setDefaultTimeout(120_000);
+  await signIn(page, portal, user, password);
+  await open(page, "desktop");
+  await checkDecoder(page, shell, "fast");
+  assert.deepEqual(page.faults, []);
+}, new URL(portal).hostname);

@@ -1,10 +1,9 @@
 // Compares the picture in a tab with the screen of the X server on the host, and crashes the tab's RDP client.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
+import { hostScreen } from "./decoder-steps.mjs";
 import { awaitScreen, inSession } from "./installed-site.mjs";
 
-const DUMP_SCREEN = readFileSync(new URL("../python/dump_screen.py", import.meta.url), "utf8");
 const TIMEOUT = 90_000;
 // Of 255. RemoteFX loses less than this in a block, and a wrong letter makes more of a difference.
 const TOLERANCE = 12;
@@ -24,8 +23,7 @@ function blockMeans({ width, height, data }, channels = [0, 1, 2]) {
 }
 
 async function hostPicture(user) {
-  const [width, height, pixels] = (await inSession(user, `python3 - <<'END'\n${DUMP_SCREEN}END`)).split(" ");
-  return blockMeans({ width: Number(width), height: Number(height), data: Buffer.from(pixels, "base64") }, [2, 1, 0]);
+  return blockMeans(await hostScreen((line) => inSession(user, line)), [2, 1, 0]);
 }
 
 async function tabPicture(page) {
@@ -86,6 +84,9 @@ export async function crashClient(page) {
   const words = (...values) => values.flatMap((value) => [value & 0xff, value >> 8]);
   const block = (type, body) => [...words(type, 8 + body.length, 0, 1), ...body];
   const frame = [
+    // The codec's headers: sync, versions, channels and context.
+    ...words(0xccc0, 12, 0, 0xacca, 0xcacc, 0x100, 0xccc1, 10, 0, 0x101, 0x100),
+    ...words(0xccc2, 12, 0, 1, 640, 480, 0xccc3, 13, 0, 0xff01), 0, ...words(64, 0x2828),
     ...block(0xccc4, words(0, 0, 1)),
     ...block(0xccc6, [1, ...words(1, 300, 200, 0, 0, 0xcac1, 1)]),
     ...block(0xccc7, words(0xcac2, 0, 0x5051, 0x4000, 0, 0, 0)),
@@ -93,7 +94,7 @@ export async function crashClient(page) {
   const command = [...words(6, 0, 0, 640, 480), 32, 0, 0, 3, ...words(640, 480, frame.length, 0), ...frame];
   await page.evaluate((packet) => {
     globalThis.rdpSocket.dispatchEvent(new MessageEvent("message", { data: Uint8Array.from(packet).buffer }));
-  }, [0, 5 + command.length, 4, ...words(command.length), ...command]);
+  }, [0, 0x80, 6 + command.length, 4, ...words(command.length), ...command]);
 }
 
 export async function crashAndAwaitRestart(page) {

@@ -7,6 +7,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectClasses({
     PortalStories.class,
+    PictureStories.class,
     ApplicationStories.class,
     TunnelStories.class,
     HostFailoverStories.class,
