@@ -3,8 +3,8 @@ package io.usher.node.agent.shadow;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
-import io.usher.node.process.BootClock;
 import io.usher.node.agent.session.ObservedSession;
+import io.usher.node.process.BootClock;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.proto.v1.ConnectRequest.Answer;
