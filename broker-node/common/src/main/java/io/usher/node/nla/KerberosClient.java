@@ -1,7 +1,6 @@
 package io.usher.node.nla;
 
 import com.google.common.base.Throwables;
-import com.google.common.collect.Iterables;
 import com.sun.security.auth.module.Krb5LoginModule;
 import io.usher.node.nla.NlaException.Kind;
 import java.io.IOException;
@@ -68,7 +67,9 @@ final class KerberosClient {
                 ? loginByEnterpriseName(account, password)
                 : login(account, password);
         // The JDK has checked that the ticket's server, unlike its client, is in the realm that was asked last.
-        String realm = Iterables.getOnlyElement(subject.getPrivateCredentials(KerberosTicket.class))
+        String realm = subject.getPrivateCredentials(KerberosTicket.class)
+                .iterator()
+                .next()
                 .getServer()
                 .getRealm();
         try {

@@ -21,7 +21,7 @@ public final class NodeScript {
                         .anyMatch(place -> Files.isExecutable(Path.of(place, "node"))),
                 "tests of scripts need Node");
         copyScripts(sources, folder);
-        copyScripts(test.getParent(), folder);
+        copyScripts(test.resolveSibling("."), folder);
         Path copy = folder.resolve(test.getFileName());
         // Without it Node takes the scripts for something else than modules.
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
@@ -38,7 +38,8 @@ public final class NodeScript {
     }
 
     private static void copyScripts(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.find(from, 2, (file, kind) -> file.toString().matches(".*\\.(js|wasm)"))) {
+        try (Stream<Path> files =
+                Files.find(from, 2, (file, kind) -> file.toString().matches(".*\\.(js|wasm)"))) {
             for (Path file : files.toList()) {
                 Path copy = to.resolve(from.relativize(file));
                 Files.createDirectories(copy.getParent());
