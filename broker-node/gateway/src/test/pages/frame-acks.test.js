@@ -1,7 +1,7 @@
 // The pace of frame acknowledgements, with a simulated host, line and clock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fastPath, frameMarker, newStream, onChannel, words } from "./rdp-fixtures.js";
+import { fastPath, frameMarker, newStream, onChannel, surfaceBits, words } from "./rdp-fixtures.js";
 
 const marker = (action, id) => fastPath(4, frameMarker(action, id));
 
@@ -21,7 +21,7 @@ function simulate(context, { transfer, oneWay }) {
       const [id, wait] = [++sent, Math.max(0, lineFree - now)];
       [nextFrame, lineFree] = [now + 40, now + wait + transfer];
       schedule(() => filter(marker(0, id)), wait + oneWay);
-      schedule(() => filter(marker(1, id)), wait + transfer + oneWay);
+      schedule(() => filter(fastPath(4, surfaceBits([], 0)), marker(1, id)), wait + transfer + oneWay);
       waits.push(...now < 5_000 ? [] : [wait]);
     }
   }

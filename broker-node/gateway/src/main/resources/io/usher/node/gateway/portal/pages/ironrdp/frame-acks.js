@@ -8,7 +8,7 @@
 import { fourBytes, twoBytes } from "./bytes.js";
 import { IO_CHANNEL } from "./packets.js";
 
-/** A frame was queued if the line was idle before it for less than this share of its transfer time. */
+/** A frame was queued if the page was idle before it for less than this share of the time that it took. */
 const QUEUED = 0.1;
 /** The host is then slowed down by this factor, so that the queue drains. */
 const DRAIN = 1.5;
@@ -29,6 +29,7 @@ export class FrameAcks {
   /** @type {number[]} */
   #waiting = [];
   #began = 0;
+  #arrived = 0;
   #ended = -Infinity;
   #sent = -Infinity;
   #interval = 0;
@@ -46,15 +47,20 @@ export class FrameAcks {
   }
 
   frameBegan() {
-    this.#began = performance.now();
+    this.#began = this.#arrived = performance.now();
+  }
+
+  /** Called before drawing, during which the line can carry the next frame. */
+  bitsArrived() {
+    this.#arrived = performance.now();
   }
 
   /** @param {number} id */
   frameEnded(id) {
     const idle = this.#began - this.#ended;
     this.#ended = performance.now();
-    const transfer = this.#ended - this.#began;
-    this.#interval = Math.min(idle < QUEUED * transfer ? DRAIN * transfer : transfer, MAX_INTERVAL);
+    const busy = this.#ended - this.#began;
+    this.#interval = Math.min(idle < QUEUED * busy ? DRAIN * busy : this.#arrived - this.#began, MAX_INTERVAL);
     this.#waiting.push(id);
     this.#sendDue();
   }

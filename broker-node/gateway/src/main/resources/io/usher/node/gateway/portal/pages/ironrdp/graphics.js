@@ -87,6 +87,7 @@ export class Graphics {
         this.#markFrame(input.u16(), input.remaining > 0 ? input.u32() : 0);
       } else {
         const bits = readBits(input);
+        this.#acks.bitsArrived();
         passed.push(...bits.codec === REMOTEFX ? this.#drawRemoteFx(bits) : this.#leaveToClient(asUpdate(bits)));
       }
     }
