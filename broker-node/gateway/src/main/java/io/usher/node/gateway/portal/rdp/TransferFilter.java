@@ -102,7 +102,7 @@ final class TransferFilter {
 
     private boolean isForSoundOrPrinter(Buffer message) {
         int type = message.getUnsignedShortLE(0);
-        return type == WAVE_CONFIRM || type == TRAINING_CONFIRM
+        return (type == WAVE_CONFIRM || type == TRAINING_CONFIRM)
                 ? message.length() == CLIPBOARD_HEADER
                 : PrinterMessages.allows(message, allows(FILE_REQUEST));
     }
