@@ -80,8 +80,7 @@ public final class Directory implements AutoCloseable {
      * @param found gets the account's own name before its password is tried, if the directory tells it
      * @return empty for a wrong name or password, and for an account that is locked or has expired
      * @throws ExpiredPasswordException if the password is right, but has to be changed
-     * @throws RestrictedAccountException if a restriction on the account forbids the bind
-     * @throws DirectoryException if no server responds, or the user has more groups than brokers accept
+     * @throws DirectoryException if no server responds, the account is restricted, or it has too many groups
      */
     public Optional<Person> check(String user, String password, String newPassword, Consumer<String> found)
             throws DirectoryException, ExpiredPasswordException {
@@ -110,9 +109,14 @@ public final class Directory implements AutoCloseable {
             return hasSearchAccount()
                     ? ask(server -> new PasswordCheck(settings, server, user.strip()).lookUp())
                     : check(user, password);
-        } catch (ExpiredPasswordException | RestrictedAccountException e) {
-            // Signing in again leads to the change, or shows the restriction.
+        } catch (ExpiredPasswordException e) {
+            // Signing in again leads to the change.
             return Optional.empty();
+        } catch (DirectoryException e) {
+            if (e.restriction().isPresent()) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

@@ -163,7 +163,7 @@ final class PasswordCheck {
                     throw new DirectoryException("the directory rejected the search account " + account.name()
                             + "; check its name, and its password in " + account.passwordFile());
                 }
-            } catch (IOException | RestrictedAccountException e) {
+            } catch (IOException | DirectoryException e) {
                 // A restriction on the search account must not count against the user.
                 throw new DirectoryException(String.valueOf(e.getMessage()));
             }

@@ -111,7 +111,7 @@ final class ServerConnection implements AutoCloseable {
         return latest;
     }
 
-    BindOutcome bind(String name, String password) throws LDAPException, RestrictedAccountException {
+    BindOutcome bind(String name, String password) throws LDAPException, DirectoryException {
         try {
             return BindOutcome.of(connection.bind(
                     new SimpleBindRequest(name, password, new DraftBeheraLDAPPasswordPolicy10RequestControl())));
@@ -120,9 +120,9 @@ final class ServerConnection implements AutoCloseable {
                 // It may also be about the server's own settings.
                 LOG.info("{} is unwilling to check a password: {}", server, printable("" + e.getDiagnosticMessage()));
             }
-            var restriction = RestrictedAccountException.Restriction.of(String.valueOf(e.getDiagnosticMessage()));
+            var restriction = Restriction.of(String.valueOf(e.getDiagnosticMessage()));
             if (restriction.isPresent()) {
-                throw new RestrictedAccountException(printable(name), restriction.get());
+                throw new DirectoryException(printable(name), restriction.get());
             }
             if (REFUSALS.contains(e.getResultCode())) {
                 return BindOutcome.of(e.toLDAPResult());

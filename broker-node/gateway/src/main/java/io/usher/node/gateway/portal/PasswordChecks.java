@@ -5,7 +5,6 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
-import io.usher.node.gateway.directory.RestrictedAccountException;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.CheckPasswordRequest;
@@ -75,10 +74,12 @@ final class PasswordChecks {
                     name.isEmpty() ? typed.user() : name,
                     e.isChangeable(),
                     e.refusal());
-        } catch (RestrictedAccountException e) {
-            LOG.info("{}", e.getMessage());
-            return PasswordVerdict.restricted(Objects.requireNonNull(account.get()), e.restriction());
         } catch (DirectoryException e) {
+            var restriction = e.restriction();
+            if (restriction.isPresent()) {
+                LOG.info("{}", e.getMessage());
+                return PasswordVerdict.restricted(Objects.requireNonNull(account.get()), restriction.get());
+            }
             LOG.warn("directory password check failed: {}", e.getMessage());
             throw new PortalException(503, "directory_failed", "directory request failed; see the gateway log");
         }

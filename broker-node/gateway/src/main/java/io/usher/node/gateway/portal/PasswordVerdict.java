@@ -1,6 +1,6 @@
 package io.usher.node.gateway.portal;
 
-import io.usher.node.gateway.directory.RestrictedAccountException.Restriction;
+import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;

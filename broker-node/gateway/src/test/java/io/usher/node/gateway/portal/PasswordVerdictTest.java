@@ -2,7 +2,7 @@ package io.usher.node.gateway.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.node.gateway.directory.RestrictedAccountException.Restriction;
+import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
