@@ -38,6 +38,7 @@ export function inChromium(story) {
       // A page that has crashed must not hide the story's error.
       await Promise.allSettled(pages().map(async (page, number) => {
         console.log(page.url(), page.faults, await page.locator("body").innerText());
+        console.log((await page.consoleMessages()).map((message) => message.text()));
         await picture(page, `failure-${site.story}-${number}`);
       }));
       console.log(JSON.stringify(await usher("session", "list").catch(String)));

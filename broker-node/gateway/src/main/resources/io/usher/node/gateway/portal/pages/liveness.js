@@ -35,6 +35,7 @@ export function watchLiveness(socket, onLost, isReplaceable) {
       clearInterval(timer);
     } else if (current.length >= current.limit) {
       clearInterval(timer);
+      console.info(`the gateway has been silent for ${current.length} ms`);
       onLost();
     } else if (socket.readyState === socket.OPEN && socket.bufferedAmount === 0) {
       socket.send("");

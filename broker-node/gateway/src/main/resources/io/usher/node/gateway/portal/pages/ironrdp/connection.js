@@ -89,6 +89,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     onConnected({ ...connection, painted, clipboardReady, helperChannel: stream.helperChannel });
   }));
   const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
+  console.info("the connection has ended:", reason);
   // Before the shutdown, which would make an interrupted transfer look like a failed one.
   end.abort();
   heldInput.connectionEnded();
