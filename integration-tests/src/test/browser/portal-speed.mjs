@@ -17,7 +17,7 @@ const CASES = [
   { name: "loopback, full HD", size: [1920, 1080] }];
 const TOOLBAR = 40;
 // Rows of the desktop, as left, top and width.
-const [PROMPT, MOVING] = [[70, 176, 100], [70, 427, 400]];
+const [PROMPT, MOVING] = [[70, 176, 560], [70, 427, 400]];
 const LETTER = { key: "x", code: "KeyX", windowsVirtualKeyCode: 88 };
 const BACKSPACE = { key: "Backspace", code: "Backspace", windowsVirtualKeyCode: 8 };
 

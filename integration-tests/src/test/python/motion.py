@@ -46,6 +46,9 @@ xlib.XSetTile(display, context, tile)
 xlib.XSetFillStyle(display, context, FILL_TILED)
 
 while True:
+    # A busy browser releases a key so late that it would repeat. Each connection may reset this.
+    xlib.XAutoRepeatOff(display)
+    xlib.XSync(display, False)
     for frame in frames_of("picture"):
         xlib.XSetTSOrigin(display, context, 3 * frame % SIDE, frame % SIDE)
         xlib.XFillRectangle(display, root, context, 0, 0, 8192, 8192)
