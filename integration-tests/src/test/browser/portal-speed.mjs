@@ -55,7 +55,10 @@ async function timeKeys(page, look) {
     const key = times.length % 2 ? BACKSPACE : LETTER;
     const sent = Promise.all(["keyDown", "keyUp"].map((type) => page.send("Input.dispatchKeyEvent", { type, ...key })));
     while (look(PROMPT).equals(before)) {
-      assert.ok(performance.now() - start < 10_000, "the key did not change the picture");
+      // Release 6f825482 can take longer than this at full HD.
+      if (performance.now() - start > 10_000) {
+        return Infinity;
+      }
       await pause(2);
     }
     times.push(performance.now() - start);

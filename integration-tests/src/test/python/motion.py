@@ -46,7 +46,7 @@ xlib.XSetTile(display, context, tile)
 xlib.XSetFillStyle(display, context, FILL_TILED)
 
 while True:
-    # A busy browser releases a key so late that it would repeat. Each connection may reset this.
+    # A busy browser may release a key so late that it repeats. Each connection may reset this.
     xlib.XAutoRepeatOff(display)
     xlib.XSync(display, False)
     for frame in frames_of("picture"):
