@@ -49,3 +49,8 @@ for (const [name, [padded, cropped]] of Object.entries(CASES)) {
     }
   });
 }
+
+test("an interleaved bitmap that ends in a foreground run is decoded without padding too", () => {
+  assert.deepEqual(newStream()(fastPath(1, bitmap([4, 4, 1], 24, COMPRESSED, [0x24]))),
+    fastPath(1, bitmap([4, 4, 1], 24, 0, Array(12).fill(255))));
+});

@@ -2,7 +2,8 @@
  * Crops bitmaps that are wider than their rectangle (MS-RDPBCGR 2.2.9.1.1.3.1.2.2). Hosts pad rows to four pixels.
  *
  * Defect: IronRDP takes the width of the rectangle for that of the rows, which shears the picture.
- * Remove, with bitmap-rle.js, when a release has IronRDP's pull request 1486.
+ * It also drops a bitmap of up to 24 bits that has a foreground run in its last bytes, so those are all decoded here.
+ * Remove, with bitmap-rle.js, when a release has IronRDP's pull request 1486, and its rle.rs takes such a run.
  */
 import { decodeInterleaved, decodePlane } from "./bitmap-rle.js";
 import { Reader, join, twoBytes } from "./bytes.js";
@@ -48,7 +49,8 @@ function cropNext(input) {
   const visible = right - left + 1;
   const pixelBytes = Math.ceil(depth / 8);
   const rowBytes = width * pixelBytes;
-  if (visible >= width || visible <= 0 || depth === 0 || aligned(rowBytes) * height > MAX_PIXEL_BYTES) {
+  const needsHelp = flags & COMPRESSED && depth < 32 ? visible <= width : visible < width;
+  if (!needsHelp || visible <= 0 || depth === 0 || aligned(rowBytes) * height > MAX_PIXEL_BYTES) {
     return undefined;
   }
   /** @type {(newFlags: number, pixels: Uint8Array) => Uint8Array} */
