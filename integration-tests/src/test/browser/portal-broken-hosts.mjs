@@ -11,7 +11,13 @@ const [h1] = site.hosts;
 const onH1 = (script) => output([...h1.enter, "sh", "-ec", script]);
 const listedH1 = async () => (await usher("host", "list")).hosts.find(({ name }) => name === "hosts/h1");
 const sessionsOf = async (user) => (await usher("session", "list", `--user=${user}`)).sessions;
-const awaitRepair = () => until("h1 is back", async () => (await listedH1()).health.state !== "STATE_UNHEALTHY");
+
+// A host has no health while its agent is not connected.
+const awaitHealth = (what, condition) => until(what, async () => {
+  const { health } = await listedH1();
+  return health && condition(health);
+});
+const awaitRepair = () => awaitHealth("h1 is back", ({ state }) => state !== "STATE_UNHEALTHY");
 
 // The daemon is older than its children of the same name.
 async function kill(program) {
@@ -66,8 +72,8 @@ async function landOnH2(page, cause, damage) {
   });
   assert.equal(await run(page, "bob", "hostname"), "h2");
   const seen = await seenOn(page);
-  await until(`h1 is listed with "${cause}"`, async () =>
-    `${(await listedH1()).health.problems.map((problem) => problem.cause)}` === cause);
+  await awaitHealth(`h1 is listed with "${cause}"`, ({ problems }) =>
+    `${problems.map((problem) => problem.cause)}` === cause);
   await usher("host", "drain", "h2");
   await endSession(page, "bob");
   return seen;
@@ -147,7 +153,7 @@ async function refusePassword(alice) {
     await alice.waitForURL("**/desktop.html?*");
     await awaitTerminal(alice);
   });
-  await until("h1 has a logon time", async () => (await listedH1()).health.logonDuration);
+  await awaitHealth("h1 has a logon time", ({ logonDuration }) => logonDuration);
   await onH1("umount --lazy /etc/shadow; rm /tmp/shadow");
 }
 
