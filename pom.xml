@@ -642,6 +642,10 @@
                 <!-- The timeout covers all labs of a process, which take over half an hour on two slow cores. -->
                 <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                 <runOrder>alphabetical</runOrder>
+                <systemPropertyVariables>
+                  <!-- See OsProcess. -->
+                  <usher.setsid>true</usher.setsid>
+                </systemPropertyVariables>
                 <reportsDirectory>${project.build.directory}/failsafe-reports-desktops</reportsDirectory>
               </configuration>
             </execution>

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,12 @@ import java.util.concurrent.TimeUnit;
 public final class OsProcess {
 
     private static final Set<Process> STARTED = startedHere();
+
+    /**
+     * A kernel with autogroup divides the processors among sessions, and each service of a lab's systemd has its own.
+     * Processes that run beside such services need their own, too, or all of them together get one service's share.
+     */
+    private static final boolean NEW_SESSIONS = Boolean.getBoolean("usher.setsid");
 
     private final String name;
     private final Process process;
@@ -30,8 +37,12 @@ public final class OsProcess {
      * @param log created when it does not exist, else appended to
      */
     public static OsProcess start(String name, List<String> command, Path log) {
+        List<String> line = new ArrayList<>(command);
+        if (NEW_SESSIONS) {
+            line.add(0, "setsid");
+        }
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = new ProcessBuilder(line)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /** The broker machines of a site, as they share its virtual IP, fail and return. */
 record FailoverMachines(InstalledSite site) {
     static final String SHARED_CA = "/var/lib/usher-gateway/shared-ca.crt";
-    static final String UPGRADE = "nice -n -19 dpkg --install usher.deb";
+    static final String UPGRADE = InstalledMachines.HIGH_PRIORITY + "dpkg --install usher.deb";
 
     /** Returns the machines that have the address, whatever they have reported. */
     List<LabServer> holders() {

@@ -18,6 +18,12 @@ final class InstalledMachines {
     /** The release of Debian on brokers and host: trixie or bookworm. */
     static final String DEBIAN = System.getProperty("usher.lab.debian", "trixie");
 
+    /**
+     * Prefix for installations, whose class archive is created at nice 19 and would starve beside other tests. Where
+     * the kernel schedules by session (autogroup), a new session keeps the installation from starving those tests.
+     */
+    static final String HIGH_PRIORITY = "setsid --wait nice -n -19 ";
+
     static final Path SOURCE_TREE = Path.of(System.getProperty("usher.source"));
 
     private final Map<String, LabServer> servers = new LinkedHashMap<>();
@@ -55,8 +61,8 @@ final class InstalledMachines {
 
     /** Runs a line on the machine that a prompt of the manual names, and adds it to {@code commands.txt}. */
     String type(String machine, String line) throws IOException {
-        // apt may ask to continue. The class archive is created at nice 19, and would starve beside other tests.
-        String typed = (line.startsWith("apt") ? "echo y | nice -n -19 " : "")
+        // apt may ask to continue.
+        String typed = (line.startsWith("apt") ? "echo y | " + HIGH_PRIORITY : "")
                 + line.replace("10.0.0.100", InstalledSite.VIRTUAL_IP);
         String output = machine.equals(ManualCommand.WORKSTATION)
                 ? onWorkstation(typed)
