@@ -5,11 +5,11 @@
 jvm_list=.usher/jvms
 phase_times=()
 
-# Appends each new JVM to $jvm_list until it is killed. It can miss one that lives for less than half a second.
+# Appends each new JVM to $jvm_list until it is killed. It can miss one that lives for less than a second.
 watch_jvms() {
   local process
   local -A seen
-  while sleep 0.5; do
+  while sleep 1; do
     while read -r process; do
       [[ -n "${seen[$process]:-}" ]] || echo "$process"
       seen[$process]=1
