@@ -229,8 +229,9 @@ class AvailabilityStories {
         host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl restart xrdp");
         Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
         documents.add(host.file(home + "/notes.txt"));
-        site.usher("pool create plain && usher host add " + host.address() + " --id plain --pool plain --agentless"
-                + " && usher resource create plain --pool plain");
+        site.usher("pool create plain");
+        site.usher("host add " + host.address() + " --id plain --pool plain --agentless");
+        site.usher("resource create plain --pool plain");
         site.afterStory(() -> site.usher("resource delete plain --yes"));
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))

@@ -58,9 +58,9 @@ record FailoverMachines(InstalledSite site) {
     void awaitStatus(Predicate<String> condition) {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(2))
+                .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() ->
-                        assertThat(site.usher("cluster status 2>&1 || true")).matches(condition));
+                        assertThat(site.attempt("cluster status").output()).matches(condition));
     }
 
     /** Takes its link down, so that nothing sends a reset. */

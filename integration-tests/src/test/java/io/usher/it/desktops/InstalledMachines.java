@@ -75,7 +75,7 @@ final class InstalledMachines {
         return output;
     }
 
-    String onWorkstation(String line) {
+    private String onWorkstation(String line) {
         Path bin = Installation.ofThisBuild().home().resolve("bin");
         return lab.typeOnClient("cd && export USHER_TIMEOUT=60s PATH=" + bin + ":$PATH && " + line);
     }

@@ -1,8 +1,10 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.usher.it.browser.BrowserScript;
+import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
@@ -47,6 +49,7 @@ final class InstalledSite implements Fixture {
     private final Workspace workspace;
     private final DesktopLab lab;
     private final InstalledMachines machines;
+    private final WorkstationCommands commands;
     private final List<LabServer> brokers = new ArrayList<>();
     private final LabServer host;
     private final String originalSesman;
@@ -59,6 +62,8 @@ final class InstalledSite implements Fixture {
         BrowserScript.installPackages(workspace.folder());
         lab = workspace.keep(DesktopLab.start(InstalledMachines.SOURCE_TREE, List.of()));
         machines = new InstalledMachines(lab, workspace.folder());
+        commands =
+                workspace.keep(new WorkstationCommands(lab, workspace.folder().resolve("workstation.log")));
         // Not in saveLogs(), which a failed start does not reach.
         workspace.keep((AutoCloseable) machines::saveLogs);
         for (String name : List.of("m1", "m2", "m3")) {
@@ -114,7 +119,10 @@ final class InstalledSite implements Fixture {
     }
 
     LabServer primary() {
-        String name = find(usher("cluster status"), "(?m)^\\S+(?=.* PRIMARY )");
+        String status = await("a primary")
+                .atMost(LIMIT)
+                .until(() -> attempt("cluster status").output(), text -> text.contains(" PRIMARY "));
+        String name = find(status, "(?m)^\\S+(?=.* PRIMARY )");
         return brokers.stream()
                 .filter(broker -> broker.name().equals(name))
                 .findFirst()
@@ -141,9 +149,19 @@ final class InstalledSite implements Fixture {
         return spare;
     }
 
-    /** Runs a command as the administrator. Each call starts a JVM, so avoid it in polls. */
+    /** Runs a command as the administrator, without a shell, and requires that it succeeds. */
     String usher(String arguments) {
-        return machines.onWorkstation("usher " + arguments);
+        CommandResult result = attempt(arguments);
+        if (result.status() != 0) {
+            throw new IllegalStateException(
+                    "'usher " + arguments + "' ended with " + result.status() + ": " + result.output());
+        }
+        return result.output();
+    }
+
+    /** The same for a command that may fail. */
+    CommandResult attempt(String arguments) {
+        return commands.run(arguments);
     }
 
     String newHostToken() {

@@ -54,7 +54,7 @@ class MachineChangeStories {
         site.lab().changeAddress(site.host(), address);
 
         await().atMost(LIMIT)
-                .pollInterval(Duration.ofSeconds(3))
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() -> site.usher("host get h1").contains(address + ":3389"));
         assertThat(session.reconnect().getEndpoint()).isEqualTo(address + ":3389");
     }

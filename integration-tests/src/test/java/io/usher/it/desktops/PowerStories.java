@@ -198,7 +198,7 @@ class PowerStories {
                 () -> site.usher("host list")
                         .lines()
                         .anyMatch(line -> line.startsWith("vm1 ") && line.contains("(1 logged in)")));
-        assertThat(site.usher("host stop vm1 2>&1 || true")).contains("a user is logged in");
+        assertThat(site.attempt("host stop vm1").output()).contains("a user is logged in");
         hypervisor.typeInContainer("loginctl terminate-user " + user.name());
         until("the login has ended", () -> host("vm1").getLoad().getLogins() == 0);
     }
@@ -227,6 +227,6 @@ class PowerStories {
     }
 
     private static void until(String what, Callable<Boolean> condition) {
-        await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(250)).until(condition);
+        await(what).atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).until(condition);
     }
 }
