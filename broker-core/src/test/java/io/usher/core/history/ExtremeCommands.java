@@ -87,6 +87,13 @@ final class ExtremeCommands {
 
     private final Chance chance;
     private final Map<Class<?>, List<Object>> accepted = new HashMap<>();
+
+    /**
+     * How many new values of each type this step has searched for. Each makes the next less likely, or the trials of
+     * nested records would multiply.
+     */
+    private final Map<Class<?>, Integer> searches = new HashMap<>();
+
     private int steps;
 
     ExtremeCommands(long seed) {
@@ -95,6 +102,7 @@ final class ExtremeCommands {
 
     /** In every second step, another command; late in the history, also a clock that is out by ages. */
     Step instead(Step normal, BrokerView view) {
+        searches.clear();
         LogTime time = ++steps > 300 && chance.percent(2) ? new LogTime(Long.MAX_VALUE) : normal.proposed();
         Command command = chance.percent(50) ? any(view) : normal.command();
         if (command instanceof SetLogTime) {
@@ -227,9 +235,10 @@ final class ExtremeCommands {
             return chance.oneOf(Arrays.asList(type.getEnumConstants()));
         }
         List<Object> before = accepted.computeIfAbsent(type, none -> new ArrayList<>());
-        if (before.size() == REMEMBERED && chance.percent(90)) {
+        if (before.size() == REMEMBERED && chance.between(1, 10 + 10 * searches.getOrDefault(type, 0)) > 1) {
             return chance.oneOf(before);
         }
+        searches.merge(type, 1, Integer::sum);
         Object inner = valid(type, view);
         if (before.size() == REMEMBERED) {
             before.set(chance.between(0, REMEMBERED - 1), inner);
