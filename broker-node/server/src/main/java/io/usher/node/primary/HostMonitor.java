@@ -87,6 +87,9 @@ final class HostMonitor {
     private long lastTick;
     private boolean hasLooked;
 
+    /** From a failed read for pings until a tick reaches the quorum again. Meanwhile agents are sent away. */
+    private volatile boolean lacksQuorum;
+
     /**
      * Begins a term. Call {@link #tick} at once: hosts get their grace period from the first one on.
      *
@@ -137,6 +140,16 @@ final class HostMonitor {
 
     /** Declares hosts lost that were silent for too long. */
     void tick() {
+        if (lacksQuorum) {
+            // The skipped ticks count as a suspension of this broker, and not as silence of the hosts.
+            broker.read(Freshness.LINEARIZABLE, Deadline.after(READ_TIME), BrokerView::applied)
+                    .thenRun(() -> lacksQuorum = false)
+                    .exceptionally(failure -> {
+                        LOG.debug("hosts are not checked without a quorum", failure);
+                        return null;
+                    });
+            return;
+        }
         outages.saw(true);
         broker.read(Freshness.STALE, Deadline.after(READ_TIME), this::hostsInView)
                 .thenAccept(found -> found.value().ifPresent(this::declareLost))
@@ -168,6 +181,7 @@ final class HostMonitor {
                     if (failure == null && term.isCurrent()) {
                         answer(pings, found);
                     } else {
+                        lacksQuorum = true;
                         pings.forEach(ping -> ping.answer().completeExceptionally(notPrimary()));
                     }
                     afterGathering.execute(this::answerNext);

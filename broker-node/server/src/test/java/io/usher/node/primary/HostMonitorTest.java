@@ -244,6 +244,23 @@ class HostMonitorTest {
         assertThat(site.term.proposed()).hasSize(1);
     }
 
+    @Test
+    void countsNoTimeInWhichAgentsAreRefusedForLackOfAQuorum() {
+        monitor.tick();
+        site.broker.fail(Meaning.EXPIRED);
+        monitor.ping(ping(host));
+        run(monitor, Duration.ofSeconds(30));
+        site.broker.heal();
+
+        run(monitor, Duration.ofSeconds(12));
+        assertThat(site.term.proposed()).isEmpty();
+
+        int reads = site.broker.linearizableReads();
+        run(monitor, Duration.ofSeconds(2));
+        assertThat(site.term.proposed()).hasSize(1);
+        assertThat(site.broker.linearizableReads()).isEqualTo(reads);
+    }
+
     /** Its agent was quicker than the first look at the hosts. */
     @Test
     void missesAHostThatSpokeOnceAfterThisBrokerStoodStill() {
