@@ -1,0 +1,151 @@
+package io.usher.node.siteconfig;
+
+import io.usher.node.config.option.ConfigErrors;
+import io.usher.node.config.option.ListType;
+import io.usher.node.config.option.Option;
+import io.usher.node.config.option.OptionType;
+import io.usher.node.config.option.OptionTypes;
+import io.usher.node.config.option.RawValue;
+import io.usher.node.config.option.ValueOrigin;
+import io.usher.node.config.option.YamlText;
+import io.usher.proto.v1.SiteConfigSetting;
+import io.usher.proto.v1.SiteConfigSetting.Type;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The single declaration of a key of the site's configuration. Validation, commands, forms and the reference follow
+ * from it.
+ *
+ * @param option its key, type, default and help
+ * @param description what the API says about it
+ */
+public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
+    private static final ValueOrigin SITE = new ValueOrigin(ValueOrigin.Source.FILE, "site");
+
+    /** A key with the name, type, default and help of an option. */
+    public static <T> ConfigKey<T> of(String label, Option<T> option) {
+        Type scalar = option.type().equals(OptionTypes.BOOLEAN) ? Type.TYPE_BOOLEAN : Type.TYPE_TEXT;
+        return new ConfigKey<>(
+                option,
+                SiteConfigSetting.newBuilder()
+                        .setKey(option.key())
+                        .setLabel(label)
+                        .setHelp(String.join(" ", option.purpose()))
+                        .setType(option.type() instanceof ListType<?> ? Type.TYPE_LIST : scalar)
+                        .addAllDefaultValues(items(option.defaultText().orElse("")))
+                        .addAllExampleValues(items(option.example()))
+                        .build());
+    }
+
+    /** A key that takes any text. */
+    public static ConfigKey<String> text(String label, String key, String... help) {
+        return of(label, Option.optional(key, OptionTypes.parsed("TEXT", "a text", text -> text), "", help));
+    }
+
+    /** A key that takes certificates as PEM. */
+    public static ConfigKey<String> certificates(String label, String key, String... help) {
+        OptionType<String> type =
+                OptionTypes.parsed("PEM", "certificates in PEM format, without a private key", ConfigKey::pem);
+        return of(label, Option.optional(key, type, "", help)).multiline();
+    }
+
+    /**
+     * The same key as a secret.
+     *
+     * @param boundTo the keys of its section that decide who receives the secret, such as addresses, CAs and TLS modes.
+     *     They are part of the seal, so the list cannot change after a release, except by new keys.
+     */
+    public ConfigKey<T> secret(ConfigKey<?>... boundTo) {
+        return with(description.toBuilder()
+                .setSecret(true)
+                .addAllBoundKeys(Stream.of(boundTo).map(ConfigKey::name).toList()));
+    }
+
+    /** The same key for the content of a text file. */
+    public ConfigKey<T> multiline() {
+        return with(description.toBuilder().setType(Type.TYPE_MULTILINE));
+    }
+
+    /** The same key with the words that its type accepts, for forms. */
+    public ConfigKey<T> choices(String... words) {
+        return with(description.toBuilder().setType(Type.TYPE_CHOICE).addAllChoices(List.of(words)));
+    }
+
+    /** The same key as one that few sites need. */
+    public ConfigKey<T> advanced() {
+        return with(description.toBuilder().setAdvanced(true));
+    }
+
+    private ConfigKey<T> with(SiteConfigSetting.Builder changed) {
+        return new ConfigKey<>(option, changed.build());
+    }
+
+    public String name() {
+        return option.key();
+    }
+
+    public boolean isSecret() {
+        return description.getSecret();
+    }
+
+    /**
+     * Parses a value, or the items of a list.
+     *
+     * @throws IllegalArgumentException with a message that contains no secret
+     */
+    public T parse(List<String> texts) {
+        boolean isList = description.getType() == Type.TYPE_LIST;
+        boolean isMultiline = description.getType() == Type.TYPE_MULTILINE;
+        if (!isList && texts.size() != 1) {
+            throw new IllegalArgumentException("takes one value, found " + texts.size());
+        }
+        if (texts.stream()
+                .flatMapToInt(String::chars)
+                .anyMatch(c -> Character.isISOControl(c) && !(isMultiline && "\r\n\t".indexOf(c) >= 0))) {
+            throw new IllegalArgumentException(
+                    "must be " + (isMultiline ? "text" : "one line") + " without control characters");
+        }
+        List<RawValue> items = texts.stream()
+                .<RawValue>map(text -> new RawValue.Scalar(SITE, text))
+                .toList();
+        ConfigErrors errors = new ConfigErrors();
+        Optional<T> value = option.type().read(name(), isList ? new RawValue.Items(SITE, items) : items.get(0), errors);
+        return value.orElseThrow(() -> {
+            String error = errors.texts().get(0).replaceFirst("^site: \\S+: ", "");
+            return new IllegalArgumentException(
+                    isSecret() || isMultiline ? error.replaceFirst("(?s), found .*", "") : error);
+        });
+    }
+
+    private static List<String> items(String yaml) {
+        if (yaml.isEmpty()) {
+            return List.of();
+        }
+        RawValue value = YamlText.value(SITE, yaml).orElse(new RawValue.Scalar(SITE, yaml));
+        return (value instanceof RawValue.Items list ? list.items() : List.of(value))
+                .stream()
+                        .map(item -> item instanceof RawValue.Scalar scalar ? scalar.text() : yaml)
+                        .toList();
+    }
+
+    /** Readers of the configuration see this value, so a bundle with its private key is refused. */
+    private static String pem(String text) {
+        try {
+            if (text.contains("PRIVATE KEY")
+                    || CertificateFactory.getInstance("X.509")
+                            .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                            .isEmpty()) {
+                throw new IllegalArgumentException("not only certificates");
+            }
+            return text;
+        } catch (CertificateException e) {
+            throw new IllegalArgumentException("no certificates", e);
+        }
+    }
+}

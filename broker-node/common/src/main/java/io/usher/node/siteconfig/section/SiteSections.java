@@ -1,0 +1,26 @@
+package io.usher.node.siteconfig.section;
+
+import io.usher.node.siteconfig.ConfigCatalog;
+import io.usher.node.siteconfig.ConfigSection;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the sections of the site's configuration, in the order in which they are shown. */
+public final class SiteSections {
+    public static final ConfigCatalog CATALOG = new ConfigCatalog(sections());
+
+    private SiteSections() {}
+
+    private static List<ConfigSection> sections() {
+        List<ConfigSection> all = new ArrayList<>();
+        // Sign-in and hosts
+
+        // The portal
+
+        // Notifications
+
+        // Backups
+
+        return all;
+    }
+}
