@@ -4,6 +4,10 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { newPage, withBrowser } from "./browser.mjs";
+import {
+  aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
+} from "./console-frame-steps.mjs";
+import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 
 const HOSTILE = "<img src=x onerror=alert(1)>'\"$(id) שלום";
@@ -12,19 +16,11 @@ const address = process.argv[2];
 const site = new Site(address);
 
 const button = (page, name) => page.getByRole("button", { name });
-const dialog = (page) => page.getByRole("dialog");
-const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
-const visit = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
 
 // Without the notice of the last change, which would cover a part of the page.
 async function takePicture(page, name) {
   await page.locator("#done").evaluate((notice) => notice.replaceChildren());
   await page.screenshot({ path: `target/pictures/console-${name}.png` });
-}
-
-async function confirm(page, verb) {
-  await dialog(page).getByRole("button", { name: verb, exact: true }).click();
-  await dialog(page).waitFor({ state: "hidden" });
 }
 
 async function search(page, text) {
@@ -79,7 +75,7 @@ async function theHelpDeskHelpsAUserWithAHostileName(page) {
   await row(page, "Message").getByText("done").waitFor();
 
   assert.equal(await page.getByRole("link", { name: "Watch" }).count(), 0, "only a portal can show a desktop");
-  await button(page, "Disconnect").click();
+  await act(page, /^Disconnect/);
   await confirm(page, "Disconnect");
   await page.getByText("disconnected for").waitFor();
   await page.getByText("A disconnected session cannot get a message").waitFor();
@@ -267,20 +263,13 @@ async function aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched(page) {
 }
 
 async function everyPageFitsOnAPhone(page) {
-  const fits = async (name) => assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), name);
   for (const name of await page.getByRole("navigation").getByRole("link").allTextContents()) {
     await visit(page, name);
-    await page.locator("nav [aria-current]", { hasText: name }).waitFor();
-    for (const [width, colorScheme] of [[1280, "light"], [768, "dark"], [360, "light"]]) {
-      await page.setViewportSize({ width, height: 640 });
-      await page.emulateMedia({ colorScheme });
-      await fits(`${name} in ${width}`);
-      await takePicture(page, `${name.toLowerCase().replace(" ", "-")}-${width}`);
-    }
+    await fitsEverywhere(page, name.toLowerCase().replace(" ", "-"));
   }
   await search(page, "x".repeat(200));
   await page.getByText("No session, recent request or host matches").waitFor();
-  await fits("a long name");
+  await fitsEverywhere(page, "long-name");
 }
 
 async function anotherPageChangesNothingAndFramesNothing(page) {
@@ -323,7 +312,7 @@ async function aPortalSignsInAndOut(page) {
   const { session } = await site.logOn({ user: "vera", resource: "resources/desktop" });
   await visit(page, "Sessions");
   for (const [name, mode] of [["Watch", "view"], ["Control", "control"]]) {
-    assert.equal(await row(page, "vera").getByRole("link", { name }).getAttribute("href"),
+    assert.equal(await row(page, "vera").getByText(name, { exact: true }).getAttribute("href"),
       `/shadow.html?session=${session.replace("sessions/", "")}&mode=${mode}`);
   }
   await button(page, "Sign out").click();
@@ -339,13 +328,14 @@ await withBrowser(async (browser) => {
   await page.goto(address);
   for (const story of [
     aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
+    aMenuWorksByKeyboardAndOutlastsARefresh, thePreviousPageCannotBeClickedWhileTheNextLoads, aPhoneCollapsesTheSidebar,
     aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, theOverviewTellsHowFullTheSiteWas,
     theReportsTellWhoUsedTheSite, aGroupThatLetAUserInIsNotShownAsADenial, theOverviewLeadsWithProblemsAndUsers,
     aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched, everyPageFitsOnAPhone, longListsComeAPageAtATime,
     aPortalSignsInAndOut
   ]) {
     console.log(story.name);
-    await story(page).catch(async (failure) => {
+    await story(page, site).catch(async (failure) => {
       console.log(await page.locator("body").innerText());
       throw failure;
     });

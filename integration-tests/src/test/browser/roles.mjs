@@ -23,7 +23,7 @@ async function offered(page, role) {
   await page.reload();
   await page.getByText(`olga · ${role}`).waitFor();
   return [
-    ...await page.getByRole("main").getByRole("button").allTextContents(),
+    ...await page.locator("#page button:not([aria-haspopup])").allTextContents(),
     ...await page.getByRole("link", { name: "Audit log" }).allTextContents()
   ];
 }

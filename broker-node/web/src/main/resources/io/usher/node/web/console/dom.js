@@ -1,9 +1,7 @@
 // Builds the page. Everything is inserted as text, since clients may send any user name.
+import { HANDLERS, patch } from "./patch.js";
 
 const DRAWN = new Set(["svg", "rect", "path"]);
-
-// Attributes whose value is a function.
-const HANDLERS = ["onclick", "oninput", "onsubmit"];
 
 // An element with attributes, which are left out when null, undefined or false, and children as below.
 export function element(tag, attributes, ...children) {
@@ -30,69 +28,7 @@ function nodes(children) {
 
 // Replaces the contents of an element, but only where they differ: nothing flickers, and focus and selection stay.
 export function renew(place, ...contents) {
-  const focused = document.activeElement;
-  renewChildren(place, nodes(contents));
-  if (focused !== document.activeElement && focused?.isConnected) {
-    focused.focus({ preventScroll: true });
-  }
-}
-
-function renewChildren(place, wanted) {
-  const named = new Map([...place.children].filter(key).map((child) => [key(child), child]));
-  let present = place.firstChild;
-  for (const next of wanted) {
-    const old = key(next) ? named.get(key(next)) : present;
-    if (!old || !isAlike(old, next)) {
-      place.insertBefore(next, present);
-      continue;
-    }
-    if (old === present) {
-      present = present.nextSibling;
-    } else {
-      place.insertBefore(old, present);
-    }
-    renewNode(old, next);
-  }
-  while (present) {
-    const surplus = present;
-    present = present.nextSibling;
-    surplus.remove();
-  }
-}
-
-// Rows are the same when they are about the same thing, wherever they stand.
-function key(node) {
-  return node.dataset?.key;
-}
-
-function isAlike(old, next) {
-  return old.nodeName === next.nodeName && key(old) === key(next);
-}
-
-function renewNode(old, next) {
-  if (old.nodeType === Node.TEXT_NODE) {
-    if (old.data !== next.data) {
-      old.data = next.data;
-    }
-    return;
-  }
-  // Whether details are open is the reader's choice.
-  for (const { name } of [...old.attributes].filter(({ name }) => name !== "open" && !next.hasAttribute(name))) {
-    old.removeAttribute(name);
-  }
-  for (const { name, value } of next.attributes) {
-    if (old.getAttribute(name) !== value) {
-      old.setAttribute(name, value);
-    }
-  }
-  for (const name of HANDLERS) {
-    old[name] = next[name];
-  }
-  const { value } = next;
-  renewChildren(old, [...next.childNodes]);
-  if (old.matches("input, select") && old !== document.activeElement) {
-    old.value = value;
-  }
+  patch(place, nodes(contents));
 }
 
 // A name from outside. It may be written from right to left, or contain direction marks, which have no effect outside

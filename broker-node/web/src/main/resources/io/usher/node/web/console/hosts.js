@@ -4,16 +4,17 @@ import { ask, now } from "./api.js";
 import { message } from "./assist.js";
 import { offer, offers } from "./dialog.js";
 import { bar, element, heading, remark, state, table } from "./dom.js";
-import { drain, open, removeHost } from "./drain.js";
+import { hostButtons } from "./host-actions.js";
 import { isEstimated } from "./host-facts.js";
 import { logonTime, runningState } from "./host-health.js";
-import { trustButton } from "./host-trust.js";
 import { addMachine } from "./join.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
-import { isNotOn, powerButtons, powerState } from "./power.js";
+import { isNotOn, powerState } from "./power.js";
 import { readUsage, usageCard } from "./usage.js";
 import { count, id, many, percent, span, word } from "./words.js";
+
+export { hostButtons };
 
 const ORDERS = new Map([
   ["trouble", "State"], ["name", "Name"], ["sessions", "Sessions"], ["cpu", "CPU"], ["memory", "Memory"]
@@ -69,17 +70,6 @@ export function show({ listed, usage }, { pools }, choice) {
 // One host as a table of its own.
 export function hostTable(host) {
   return table(`Host ${id(host.name)}`, COLUMNS, [host], () => host.name);
-}
-
-export function hostButtons(host, pools) {
-  return [
-    trustButton(host),
-    powerButtons(host),
-    host.state === "STATE_LOST" && offer("Remove", removeHost(host)),
-    host.logonControl === "LOGON_CONTROL_ENABLED"
-      ? offer("Drain", drain(host.name, pools.find(({ name }) => name === host.pool)))
-      : offer("Enable", open(host.name))
-  ];
 }
 
 function orderOf({ order }) {

@@ -7,8 +7,8 @@ import { Failure, ask, now, token } from "./api.js";
 import { introduction, meet } from "./caller.js";
 import { announce } from "./dialog.js";
 import { element, heading, renew } from "./dom.js";
-import * as found from "./found.js";
-import { PAGES, navigation } from "./navigation.js";
+import { beginLoading, endLoading, isLoading } from "./loading.js";
+import { attachSidebar, navigation, routeOf } from "./navigation.js";
 import * as overview from "./overview.js";
 import { reportPresence } from "./presence.js";
 import { noPrimary, silence, whichSite } from "./verdict.js";
@@ -51,6 +51,7 @@ async function refresh(pause = PAUSE) {
     latest = answer;
     show(hasMoved);
   }
+  endLoading();
 }
 
 async function read() {
@@ -62,8 +63,7 @@ async function read() {
     ask("ClusterService/GetClusterStatus"), ask("PoolService/ListPools", { pageSize: 1000 })
   ]);
   const site = { status, pools, hasMorePools: nextPageToken !== "" };
-  const view = choice.pool && choice.view !== "sessions" ? "hosts" : Object.hasOwn(PAGES, choice.view) ? choice.view : "";
-  const page = choice.find ? found : PAGES[view].page;
+  const { view, page, place } = routeOf(choice);
   const before = latest?.address === address ? latest.data : undefined;
   const outcome = await page.read(choice, site, before).then((data) => ({ data }), (failure) => {
     if (!PROBLEMS.includes(failure.code)) {
@@ -71,8 +71,7 @@ async function read() {
     }
     return { problem: failure.message };
   });
-  const place = JSON.stringify([choice.site, view, choice.find]);
-  return { ...outcome, address, place, choice, view: choice.find ? null : view, page, site, time: now() };
+  return { ...outcome, address, place, choice, view, page, site, time: now() };
 }
 
 function show(hasMoved) {
@@ -87,7 +86,7 @@ function show(hasMoved) {
   const focused = document.activeElement;
   renew(part("page"), element("div", { "data-key": place }, problem
     ? [heading("This page cannot be shown"), element("p", null, sentence(problem))]
-    : page.show(data, site, choice, () => latest && show(false))));
+    : page.show(data, site, choice, () => latest?.address === location.hash && show(false))));
   const title = part("page").querySelector("h1");
   document.title = `${title.textContent} – Usher`;
   if (hasMoved || !focused.isConnected) {
@@ -104,12 +103,12 @@ function showFailure(failure) {
   }
   const sites = failure.facts?.served;
   if (failure.code !== "unauthenticated" && failure.code !== "permission_denied" && !sites) {
+    if (latest && isLoading()) {
+      show(false);
+    }
     document.body.classList.add("old");
     document.title = "Not responding – Usher";
     renew(part("alarm"), silence(failure, latest, now()));
-    if (!latest) {
-      renew(part("page"));
-    }
     return;
   }
   // Further requests would only fill the broker's log.
@@ -141,6 +140,7 @@ function turnAway({ code, message }) {
 
 function follow() {
   part("sought").value = chosen().find;
+  beginLoading(chosen());
   refresh();
 }
 
@@ -159,5 +159,6 @@ part("identify").addEventListener("submit", (event) => {
 addEventListener("hashchange", follow);
 addEventListener("changed", () => refresh(SETTLING));
 document.addEventListener("visibilitychange", () => refresh());
+attachSidebar();
 reportPresence();
 follow();

@@ -1,0 +1,56 @@
+// Names for people in place of the API's identities and field names.
+
+/** The organizational units of the certificates that the site issues. */
+const UNITS = new Map([
+  ["ou:agents", "All hosts"], ["ou:gateways", "All gateways"], ["ou:portals", "All portals"],
+  ["ou:brokers", "All brokers"], ["ou:users", "All users with a certificate"]
+]);
+
+const KINDS = new Map([["user", "User"], ["group", "Group"], ["cn", "Certificate"], ["ou", "Certificate unit"]]);
+
+/** Fields whose label in the forms is not their name spelled out. */
+const FIELDS = new Map([
+  ["color", "Colour"], ["method", "Load balancing"], ["maxSessionsPerHost", "Seats per host"],
+  ["maxSessions", "Seats"], ["logonControl", "Logons"], ["defaultEffect", "Default access"]
+]);
+
+/**
+ * "admin" of cn:admin, "All portals" of ou:portals. A kind that this release does not know stays as it is.
+ * @param {string} identity
+ */
+export function identityName(identity) {
+  return UNITS.get(identity) ?? (identityKind(identity) ? identity.slice(identity.indexOf(":") + 1) : identity);
+}
+
+/**
+ * Tells the user admin from the group and the certificate of that name; empty if unknown.
+ * @param {string} identity
+ */
+export function identityKind(identity) {
+  return KINDS.get(/^(\w+):/.exec(identity)?.[1] ?? "") ?? "";
+}
+
+/**
+ * For the middle of a sentence: "group staff", "all portals".
+ * @param {string} identity
+ */
+export function identityPhrase(identity) {
+  return UNITS.get(identity)?.toLowerCase()
+    ?? `${identityKind(identity).toLowerCase()} ${identityName(identity)}`.trimStart();
+}
+
+/**
+ * "Sign-in notice" of settings.signInNotice.
+ * @param {string} path
+ */
+export function fieldName(path) {
+  return path.replace(/^settings\./, "").split(".").map((field) => FIELDS.get(field) ?? spelledOut(field)).join(" › ");
+}
+
+/** @param {string} field */
+function spelledOut(field) {
+  const words = field.replace(/[A-Z]/g, " $&").replaceAll("-", " ").toLowerCase().trim()
+    .replace(/\bsign (in|out)/g, "sign-$1")
+    .replace(/\b(acme|ca|cpu|dn|id|ip|nla|oidc|rdp|smtp|tls|totp|url)\b/g, (short) => short.toUpperCase());
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}
