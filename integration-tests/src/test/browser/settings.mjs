@@ -2,29 +2,13 @@
 // Arguments: the console's address, and the file to save a backup to.
 import assert from "node:assert/strict";
 import { newPage, withBrowser } from "./browser.mjs";
+import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 
 const [address, backupFile] = process.argv.slice(2);
 const site = new Site(address);
 
 const button = (place, name) => place.getByRole("button", { name, exact: true });
-const dialog = (page) => page.getByRole("dialog");
-const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
-const visit = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
-
-async function confirm(page, verb) {
-  await button(dialog(page), verb).click();
-  await dialog(page).waitFor({ state: "hidden" });
-}
-
-async function fitsEverywhere(page, name) {
-  for (const [width, colorScheme] of [[360, "light"], [768, "dark"], [1280, "light"]]) {
-    await page.setViewportSize({ width, height: 800 });
-    await page.emulateMedia({ colorScheme });
-    assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), `${name} in ${width}`);
-    await page.screenshot({ path: `target/pictures/console-${name}-${width}.png` });
-  }
-}
 
 async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   const name = "pools/tuned";
@@ -86,7 +70,7 @@ async function aScheduleIsEditedToTakeAHostAtATime(page) {
 async function aPoolGetsPowerSettings(page) {
   await site.call("PoolService/CreatePool", { poolId: "desks", pool: { dedicated: "DEDICATION_USER" } });
   await visit(page, "Pools");
-  await button(page, "Power settings of pool desks").click();
+  await act(page, "Power settings of pool desks");
   await page.getByLabel("Start and stop hosts with demand").check();
   await page.getByLabel("Scheduled minimums").fill("weekdays 8-18 = 1");
   await dialog(page).getByText("time window must look like").waitFor();
@@ -108,12 +92,12 @@ async function aHostThatIsOffIsNoProblem(page) {
   await site.call("HostService/AddHost",
     { hostId: "d1", host: { pool: "pools/desks", agentlessAddress: "127.0.0.1:9" } });
   await page.goto(`${address}#find=hosts/d1`);
-  await button(page, "Set machine of d1").click();
+  await act(page, "Set machine of d1");
   await page.getByRole("textbox", { name: "Machine" }).fill("xen:d1");
   await dialog(page).getByText("has no power driver 'xen' (it has lab)").waitFor();
   await page.getByRole("textbox", { name: "Machine" }).fill("lab:d1");
   await confirm(page, "Save");
-  await button(page, "Stop d1").click();
+  await act(page, "Stop d1");
   await confirm(page, "Stop");
   await page.getByText("off, by an administrator").waitFor();
   await page.goto(`${address}#pool=desks`);

@@ -13,6 +13,7 @@ import { Failure, call } from "./api.js";
 import { may } from "./caller.js";
 import { actions, element, remark, renew, state } from "./dom.js";
 import { controls, lack, valuesOf } from "./fields.js";
+import { withMenu } from "./menu.js";
 import { commandLine, optional } from "./shell.js";
 import { sentence } from "./words.js";
 
@@ -38,12 +39,13 @@ export function offer(label, change, kind = null) {
   // Screen readers list buttons without their rows.
   const name = change.title.startsWith(label) ? change.title : `${label}: ${change.title}`;
   return may(change.method) && element("button",
-    { type: "button", class: kind, "aria-label": name, onclick: () => new ChangeDialog(change).open() }, label);
+    { type: "button", class: kind ?? (change.isGrave && "destructive"), "aria-label": name,
+      onclick: () => new ChangeDialog(change).open() }, label);
 }
 
 // The column for the buttons of each row; none for a caller who may make no such call.
 export function offers(method, cell) {
-  return may(method) && { head: "Actions", kind: "buttons", cell: (row) => actions(cell(row)) };
+  return may(method) && { head: "Actions", kind: "buttons", cell: (row) => actions(withMenu(cell(row))) };
 }
 
 // A line for a shell, with a button that copies it.

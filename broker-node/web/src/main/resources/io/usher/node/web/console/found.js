@@ -1,17 +1,12 @@
 // The page of a user, a host, a session or a decision: what there is, why, and what the help desk can do about it.
 import { link } from "./address.js";
 import { ask } from "./api.js";
-import { logOffHost, message, restart } from "./assist.js";
 import { explained } from "./decision.js";
-import { offer } from "./dialog.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
-import { removeHost } from "./drain.js";
-import { hostFacts } from "./host-facts.js";
-import { healthProblems } from "./host-health.js";
-import { hostButtons, hostTable } from "./hosts.js";
-import { failedLaunchesCard, sessionHelperNote } from "./launches.js";
+import { hostHeading } from "./host-page.js";
+import { failedLaunchesCard } from "./launches.js";
 import { pager } from "./paging.js";
-import { machineButtons, powerFailure, readFailedHosts } from "./power.js";
+import { powerFailure, readFailedHosts } from "./power.js";
 import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
 import { find } from "./search.js";
@@ -61,18 +56,6 @@ export function show(found, { pools }, choice) {
     decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
       explained(decision), found.decisions.length > 1 && earlier(found)),
     found.prospects && prospectCards(found.prospects, found.sought)
-  ];
-}
-
-function hostHeading(host, pools) {
-  const isUp = host.state === "STATE_UP";
-  return [
-    heading(`Host ${id(host.name)}`, hostButtons(host, pools), isUp && [
-      host.sessionCount > 0 && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
-      offer("Restart", restart(host))
-    ], machineButtons(host), host.state === "STATE_OFF" && offer("Remove", removeHost(host))),
-    element("div", { class: "card" }, hostTable(host), hostFacts(host), healthProblems(host), powerFailure(host),
-      sessionHelperNote(host))
   ];
 }
 
