@@ -17,6 +17,8 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
 
     private static final List<Class<? extends Command>> SETTINGS = List.of(
             UpdateSite.class,
+            UpdateSiteConfig.class,
+            UpdateBranding.class,
             CreateFolder.class,
             UpdateFolder.class,
             DeleteFolder.class,
@@ -50,7 +52,8 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
     @Override
     public FeatureLevel needs() {
         return changes.stream()
-                .map(Command::needs)
+                // Brokers of level 4 know the branding, but cannot read it in a batch.
+                .map(change -> change instanceof UpdateBranding ? FeatureLevel.SITE_CONFIG : change.needs())
                 .reduce(FeatureLevel.THIRD, (one, other) -> one.covers(other) ? one : other);
     }
 

@@ -93,6 +93,7 @@ public sealed interface Command
                 UpdateSignIn,
                 UpdateSecuritySettings,
                 UpdateSite,
+                UpdateSiteConfig,
                 VerifySecondFactor {
 
     /**

@@ -10,12 +10,14 @@ import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateBranding;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.state.BrokerView;
 import java.util.Optional;
@@ -31,6 +33,7 @@ final class SiteDecider {
             .on(SetSharedAddress.class, SiteDecider::setSharedAddress)
             .on(UpdateBranding.class, SiteDecider::updateBranding)
             .on(UpdateSecuritySettings.class, SiteDecider::updateSecurity)
+            .on(UpdateSiteConfig.class, SiteDecider::updateConfig)
             .on(UpdateSite.class, SiteDecider::update);
 
     private final BrokerView view;
@@ -68,6 +71,15 @@ final class SiteDecider {
         return change(command.expected(), site -> site.with(command.branding(), context.position()));
     }
 
+    /** A site of this level has been founded. */
+    private Ruling updateConfig(UpdateSiteConfig command) {
+        SiteConfig config = new SiteConfig(command.entries(), context.position());
+        return Etag.refuseUnless(command.expected(), view.config().changed())
+                .orElseGet(() -> config.entries().equals(view.config().entries())
+                        ? Ruling.done()
+                        : Ruling.done(new SiteChanged(view.site().orElseThrow().withConfig(Optional.of(config)))));
+    }
+
     /** The same host keeps its creation time, and with it the CA that browsers trust. */
     private Ruling setSharedAddress(SetSharedAddress command) {
         long created = view.sharedAddress()
@@ -96,7 +108,7 @@ final class SiteDecider {
         }
         FeatureLevel present = site.get().featureLevel();
         if (present.equals(command.level())) {
-            return Ruling.answer(new SiteAnswer(site.get()));
+            return Ruling.answer(answer(site.get()));
         }
         return present.covers(command.level())
                 ? Ruling.refuse(RefusalReason.FEATURE_LEVEL_LOWERED, "level", present, "asked", command.level())
@@ -114,6 +126,11 @@ final class SiteDecider {
     }
 
     private static Ruling changed(Site site) {
-        return Ruling.answer(new SiteAnswer(site), new SiteChanged(site));
+        return Ruling.answer(answer(site), new SiteChanged(site));
+    }
+
+    /** Answers are remembered, and must not keep a secret that was replaced. */
+    private static SiteAnswer answer(Site site) {
+        return new SiteAnswer(site.withConfig(Optional.empty()));
     }
 }

@@ -17,6 +17,7 @@ import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
@@ -197,20 +198,33 @@ public final class AuditWriter {
                 rotation.phase().name());
     }
 
-    /** A command changes the branding, the security settings or the others. */
+    /** A command changes the configuration, the branding, the security settings or the others. */
     private void take(Site site) {
         Branding branding = site.branding().orElse(Branding.NONE);
-        if (!branding.equals(before.branding())) {
+        SiteConfig config = site.config().orElse(SiteConfig.NONE);
+        if (!config.equals(before.config())) {
+            for (String key : config.differences(before.config())) {
+                add("config", key, value(before.config(), key, "(secret)"), value(config, key, "(new secret)"));
+            }
+        } else if (!branding.equals(before.branding())) {
             differ("branding", Optional.of(before.branding()), Optional.of(branding));
         } else if (site.securitySettings().equals(before.securitySettings())) {
-            // With a logo, the former site would be too large to keep for a revert.
-            differ(
-                    "sites/" + site.id(),
-                    before.site().map(old -> old.with(Branding.NONE, old.changed())),
-                    Optional.of(site.with(Branding.NONE, site.changed())));
+            differ("sites/" + site.id(), before.site().map(AuditWriter::bare), Optional.of(bare(site)));
         } else {
             differ("securitySettings", Optional.of(before.securitySettings()), Optional.of(site.securitySettings()));
         }
+    }
+
+    /** The former site is kept for a revert. A logo would make it too large, and secrets do not belong there. */
+    private static Site bare(Site site) {
+        return site.with(Branding.NONE, site.changed()).withConfig(Optional.empty());
+    }
+
+    private static String value(SiteConfig config, String key, String forSecret) {
+        return config.find(key)
+                .map(entry -> entry.isSecret() ? forSecret : String.join(", ", entry.values()))
+                .orElse("")
+                .replaceAll("\\p{Cntrl}", " ");
     }
 
     /** Omits the hash of its secret, which is of no use to a reader. */

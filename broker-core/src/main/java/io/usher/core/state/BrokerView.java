@@ -9,6 +9,7 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.host.EffectiveHostPolicy;
@@ -94,6 +95,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
     /** The branding of the portal. */
     default Branding branding() {
         return site().flatMap(Site::branding).orElse(Branding.NONE);
+    }
+
+    /** The configuration that the site's machines follow. */
+    default SiteConfig config() {
+        return site().flatMap(Site::config).orElse(SiteConfig.NONE);
     }
 
     /** How access rules compare groups. */

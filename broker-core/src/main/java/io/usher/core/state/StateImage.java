@@ -114,6 +114,7 @@ public record StateImage(
                 old.branding(),
                 // A copy under another id runs beside the original, and must not take its users.
                 old.sharedAddress().filter(address -> id.equals(old.id())),
+                old.config(),
                 old.changed()));
         image.brokers = List.of();
         image.security = secured.withoutTokens();

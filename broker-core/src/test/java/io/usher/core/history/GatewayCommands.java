@@ -6,26 +6,33 @@ import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RemoveGateway;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateBranding;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.broker.Branding;
+import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import java.util.List;
 import java.util.Optional;
 
-/** Gateways that come and go, and the branding of their portals. */
+/** Gateways that come and go, and their branding and configuration. */
 final class GatewayCommands {
 
     private GatewayCommands() {}
 
     static Command next(Chance chance) {
         GatewayId id = new GatewayId("gw" + chance.between(1, 2));
-        return switch (chance.between(1, 6)) {
+        return switch (chance.between(1, 7)) {
             case 1 -> new MarkGatewayDown(id);
             case 2 -> new RemoveGateway(id);
             case 3 ->
                 new UpdateBranding(
                         Optional.empty(), new Branding(chance.oneOf(List.of("", "Example")), "", "", "", ""));
             case 4 -> new SetSharedAddress(chance.oneOf(List.of("", "10.0.0.100")), chance.between(0, 2));
+            case 5 ->
+                new UpdateSiteConfig(
+                        Optional.empty(),
+                        List.of(new ConfigEntry("mail.from", List.of("x"), chance.oneOf(List.of("", "k1")))),
+                        chance.between(0, 9));
             default -> new RegisterGateway(id, new GatewayProfile("1.0", "", List.of(), List.of()), chance.percent(30));
         };
     }

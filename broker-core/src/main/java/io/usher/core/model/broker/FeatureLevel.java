@@ -50,6 +50,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** One address for all gateways. */
     public static final FeatureLevel SHARED_ADDRESS = new FeatureLevel(5);
 
+    /** The site holds configuration for its machines, and a batch of settings may change it and the branding. */
+    public static final FeatureLevel SITE_CONFIG = new FeatureLevel(5);
+
     /** The timeouts of unattended sessions keep running while their host is lost. */
     public static final FeatureLevel CONTINUOUS_TIMEOUTS = new FeatureLevel(5);
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param featureLevel limits the commands in the log of the site
  * @param security empty while the site has the default security settings
  * @param branding empty while the site has none
+ * @param config empty until it is first changed
  * @param changed position of the latest change; serves as the etag
  */
 public record Site(
@@ -28,6 +29,7 @@ public record Site(
         @AddedLater(level = 4) Optional<SecuritySettings> security,
         @AddedLater(level = 4) Optional<Branding> branding,
         @AddedLater(level = 5) Optional<SharedAddress> sharedAddress,
+        @AddedLater(level = 5) Optional<SiteConfig> config,
         LogPosition changed)
         implements Former {
 
@@ -37,7 +39,16 @@ public record Site(
 
     /** A site with the default security settings. */
     public Site(SiteId id, String displayName, SiteSettings settings, FeatureLevel featureLevel, LogPosition changed) {
-        this(id, displayName, settings, featureLevel, Optional.empty(), Optional.empty(), Optional.empty(), changed);
+        this(
+                id,
+                displayName,
+                settings,
+                featureLevel,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                changed);
     }
 
     public SecuritySettings securitySettings() {
@@ -47,27 +58,32 @@ public record Site(
     /** The site with other security settings. */
     public Site with(SecuritySettings newSecurity, LogPosition position) {
         Optional<SecuritySettings> own = Optional.of(newSecurity).filter(not(SecuritySettings.DEFAULTS::equals));
-        return new Site(id, displayName, settings, featureLevel, own, branding, sharedAddress, position);
+        return new Site(id, displayName, settings, featureLevel, own, branding, sharedAddress, config, position);
     }
 
     /** The site with another branding. */
     public Site with(Branding newBranding, LogPosition position) {
         Optional<Branding> own = Optional.of(newBranding).filter(not(Branding.NONE::equals));
-        return new Site(id, displayName, settings, featureLevel, security, own, sharedAddress, position);
+        return new Site(id, displayName, settings, featureLevel, security, own, sharedAddress, config, position);
     }
 
     /** The site with another shared address, or without one. */
     public Site withSharedAddress(Optional<SharedAddress> address, LogPosition position) {
-        return new Site(id, displayName, settings, featureLevel, security, branding, address, position);
+        return new Site(id, displayName, settings, featureLevel, security, branding, address, config, position);
+    }
+
+    /** The site with another configuration, which has an etag of its own. */
+    public Site withConfig(Optional<SiteConfig> newConfig) {
+        return new Site(id, displayName, settings, featureLevel, security, branding, sharedAddress, newConfig, changed);
     }
 
     /** The site with other settings. */
     public Site with(String newName, SiteSettings newSettings, LogPosition position) {
-        return new Site(id, newName, newSettings, featureLevel, security, branding, sharedAddress, position);
+        return new Site(id, newName, newSettings, featureLevel, security, branding, sharedAddress, config, position);
     }
 
     /** The site at another feature level. */
     public Site with(FeatureLevel newLevel, LogPosition position) {
-        return new Site(id, displayName, settings, newLevel, security, branding, sharedAddress, position);
+        return new Site(id, displayName, settings, newLevel, security, branding, sharedAddress, config, position);
     }
 }

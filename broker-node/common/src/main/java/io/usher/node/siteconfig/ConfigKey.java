@@ -90,6 +90,11 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
         return option.key();
     }
 
+    /** For a secret, the keys that cannot change unless it is given again. */
+    public List<String> boundKeys() {
+        return description.getBoundKeysList();
+    }
+
     public boolean isSecret() {
         return description.getSecret();
     }

@@ -14,6 +14,9 @@ import java.util.TreeMap;
  * @param texts the value, or the items of a list, of each key that is set
  */
 public record ConfigValues(Map<String, List<String>> texts) {
+    /** The size of the largest value. It fits into one request with the other keys of its section. */
+    public static final int MAX_BYTES = 48 << 10;
+
     public static final ConfigValues NONE = new ConfigValues(Map.of());
 
     public ConfigValues {

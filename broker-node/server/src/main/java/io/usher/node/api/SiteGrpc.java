@@ -128,6 +128,11 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
 
     @Override
     public void updateBranding(UpdateBrandingRequest request, StreamObserver<UpdateBrandingResponse> observer) {
+        changeBranding(calls, request, observer);
+    }
+
+    static void changeBranding(
+            Calls calls, UpdateBrandingRequest request, StreamObserver<UpdateBrandingResponse> observer) {
         calls.answer(request, observer, call -> {
             FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
             var requested = Update.Request.of(checks, request.getBranding(), request.getUpdateMask());

@@ -1,22 +1,27 @@
 package io.usher.node.broker;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.factor.SecondFactorGrpc;
+import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.factor.FactorKeys;
 import io.usher.node.peer.FactorKeyLink;
+import io.usher.node.peer.PeerChannels;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupMembers;
+import io.usher.node.replication.raft.Replication;
 import java.time.Duration;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the keys of second factors that this broker lacks, so that they outlive the brokers that made them. */
+/** Fetches the site keys that this broker lacks, so that they outlive the brokers that made them. */
 final class FactorKeyKeeper {
 
     private static final Duration TICK = Duration.ofSeconds(5);
@@ -40,19 +45,20 @@ final class FactorKeyKeeper {
             StaffAccounts staff,
             BrokerServices.Foundation parts,
             BrokerThreads threads) {
-        FactorKeys keys = keys(files, parts, threads.disk());
+        FactorKeys keys = keys(files, parts.config(), parts.replication(), parts.channels(), threads.disk());
         threads.repeat(TICK, new FactorKeyKeeper(calls, keys)::tick);
         return new SecondFactorGrpc(calls, keys, staff, threads.signing());
     }
 
-    private static FactorKeys keys(FactorKeyFiles files, BrokerServices.Foundation parts, Executor disk) {
+    static FactorKeys keys(
+            FactorKeyFiles files, ServerConfig config, Replication replication, PeerChannels channels, Executor disk) {
         return new FactorKeys(
                 files,
                 () -> {
-                    GroupMembers members = parts.replication().members();
-                    return members.without(new BrokerId(parts.config().brokerId())).all().stream()
+                    GroupMembers members = replication.members();
+                    return members.without(new BrokerId(config.brokerId())).all().stream()
                             .<FactorKeys.OtherBroker>map(
-                                    peer -> new FactorKeyLink(peer, members.isVoter(peer.id()), parts.channels()))
+                                    peer -> new FactorKeyLink(peer, members.isVoter(peer.id()), channels))
                             .toList();
                 },
                 disk);
@@ -60,9 +66,15 @@ final class FactorKeyKeeper {
 
     private void tick() {
         calls.open(TICK)
-                .read(Freshness.STALE, view -> view.security().secondFactors().sealingKeys())
+                .read(Freshness.STALE, FactorKeyKeeper::inUse)
                 .thenAccept(used ->
                         used.value().stream().filter(id -> !found.contains(id)).forEach(this::fetch));
+    }
+
+    private static Set<String> inUse(BrokerView view) {
+        Set<String> ids = new TreeSet<>(view.security().secondFactors().sealingKeys());
+        ids.addAll(view.config().sealingKeys());
+        return ids;
     }
 
     private void fetch(String id) {
@@ -71,8 +83,8 @@ final class FactorKeyKeeper {
                 found.add(id);
             } else if (reported.add(id)) {
                 LOG.warn(
-                        "no broker that answers has {}/{}.key, so codes of authenticator apps cannot be"
-                                + " checked; after a restore, copy it into the storage directory",
+                        "no broker that answers has {}/{}.key, so the authenticator apps and configuration secrets"
+                                + " that it seals do not work; after a restore, copy it into the storage directory",
                         FactorKeyFiles.DIRECTORY,
                         id,
                         failure);

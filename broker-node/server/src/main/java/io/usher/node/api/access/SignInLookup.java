@@ -155,7 +155,7 @@ public final class SignInLookup {
     }
 
     /** Returns the names by which a portal's user gets roles: in the site's form, and also with their own domain. */
-    static List<String> names(String user, List<GroupName> groups, NameForm form, SecuritySettings settings) {
+    public static List<String> names(String user, List<GroupName> groups, NameForm form, SecuritySettings settings) {
         Stream<String> ofGroups = groups.stream()
                 .map(GroupName::value)
                 .flatMap(group -> settings.groupsFollowDomains()

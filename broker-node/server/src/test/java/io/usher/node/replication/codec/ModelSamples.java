@@ -134,6 +134,7 @@ final class ModelSamples {
             Optional.of(SecuritySamples.SETTINGS),
             Optional.of(GatewaySamples.BRANDING),
             Optional.of(new SharedAddress("10.0.0.100", 7, 4_000)),
+            Optional.of(ConfigSamples.CONFIG),
             at(5, 1));
 
     static final Pool POOL = new Pool(

@@ -180,6 +180,7 @@ final class Samples {
                         FactorSamples.COMMANDS,
                         EnrollmentSamples.COMMANDS,
                         AcmeSamples.COMMANDS,
+                        ConfigSamples.COMMANDS,
                         GatewaySamples.COMMANDS,
                         PowerSamples.COMMANDS,
                         RotationSamples.COMMANDS,

@@ -1,0 +1,29 @@
+package io.usher.node.broker;
+
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.siteconfig.ConfigHooks;
+import io.usher.node.api.siteconfig.SiteConfigGrpc;
+import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.configstore.ConfigStore;
+import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.peer.PeerChannels;
+import io.usher.node.replication.raft.Replication;
+import io.usher.node.siteconfig.section.SiteSections;
+
+/** Connects the site's configuration with a broker's state and site keys. */
+final class SiteConfigWiring {
+
+    private SiteConfigWiring() {}
+
+    static ConfigStore store(
+            ServerConfig config, Replication replication, PeerChannels channels, BrokerThreads threads) {
+        FactorKeyFiles files = new FactorKeyFiles(config.storage().directory());
+        return new ConfigStore(replication, FactorKeyKeeper.keys(files, config, replication, channels, threads.disk()));
+    }
+
+    static SiteConfigGrpc service(
+            Calls calls, BrokerServices.Foundation parts, BrokerThreads threads, ConfigHooks hooks) {
+        ConfigStore store = store(parts.config(), parts.replication(), parts.channels(), threads);
+        return new SiteConfigGrpc(calls, SiteSections.CATALOG, store, hooks);
+    }
+}
