@@ -81,6 +81,7 @@ import io.usher.node.api.ResourceGrpc;
 import io.usher.node.api.RoleGrpc;
 import io.usher.node.api.SampleAuthority;
 import io.usher.node.api.SampleCluster;
+import io.usher.node.api.SampleConfig;
 import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.ScheduleGrpc;
 import io.usher.node.api.SessionGrpc;
@@ -182,7 +183,9 @@ class CommandCompletenessTest {
                         new ResourceGrpc(calls),
                         new FolderGrpc(calls),
                         new GatewayGrpc(calls),
-                        new SettingsGrpc(calls),
+                        SampleConfig.service(calls, broker),
+                        new SettingsGrpc(
+                                calls, SampleConfig.service(calls, broker).updates()),
                         new HostGrpc(calls, watches),
                         new HostIdentityGrpc(calls),
                         new SessionGrpc(calls, tickets, watches),

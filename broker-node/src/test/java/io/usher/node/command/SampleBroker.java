@@ -32,6 +32,7 @@ import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
 import io.usher.node.api.SampleApplications;
 import io.usher.node.api.SampleAuthority;
+import io.usher.node.api.SampleConfig;
 import io.usher.node.api.SampleRecord;
 import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.SessionGrpc;
@@ -146,6 +147,7 @@ final class SampleBroker implements AutoCloseable {
         return AllServices.of(
                 calls,
                 watches,
+                SampleConfig.service(calls, broker),
                 List.of(
                         new SiteGrpc(
                                 calls,

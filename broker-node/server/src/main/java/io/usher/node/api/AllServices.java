@@ -5,6 +5,7 @@ import io.usher.node.api.acme.AcmeGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.security.HostIdentityGrpc;
+import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.api.watch.WatchStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ public final class AllServices {
      *
      * @param others services that need more than calls and watches
      */
-    public static List<BindableService> of(Calls calls, WatchStreams watches, List<? extends BindableService> others) {
+    public static List<BindableService> of(
+            Calls calls, WatchStreams watches, SiteConfigGrpc config, List<? extends BindableService> others) {
         List<BindableService> all = new ArrayList<>(others);
         all.add(new RoleGrpc(calls));
         all.add(new AuditGrpc(calls));
@@ -36,7 +38,8 @@ public final class AllServices {
         all.add(new BindingGrpc(calls));
         all.add(new ScalingGrpc(calls, watches));
         all.add(new DecisionGrpc(calls));
-        all.add(new SettingsGrpc(calls));
+        all.add(config);
+        all.add(new SettingsGrpc(calls, config.updates()));
         return List.copyOf(all);
     }
 }

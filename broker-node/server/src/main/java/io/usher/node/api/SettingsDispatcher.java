@@ -4,15 +4,22 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.ImmediateObserver;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.api.siteconfig.PreparedUpdate;
+import io.usher.node.replication.Committed;
+import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.GrantRoleRequest;
 import io.usher.proto.v1.RevokeRoleRequest;
+import io.usher.proto.v1.UpdateBrandingRequest;
+import io.usher.proto.v1.UpdateBrandingResponse;
 import io.usher.proto.v1.UpdateHostRequest;
 import io.usher.proto.v1.UpdateHostResponse;
+import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteRequest;
 import io.usher.proto.v1.UpdateSiteResponse;
 import java.util.Optional;
@@ -22,9 +29,16 @@ import java.util.function.BiConsumer;
 final class SettingsDispatcher {
 
     private final Calls calls;
+    private final Optional<PreparedUpdate> config;
 
-    /** @param calls made on a draft of the changes */
-    SettingsDispatcher(Calls calls) {
+    /**
+     * Dispatches the changes of one request.
+     *
+     * @param calls made on a draft of the changes
+     * @param config the change of the configuration, if the request has one
+     */
+    SettingsDispatcher(Calls calls, Optional<PreparedUpdate> config) {
+        this.config = config;
         this.calls = calls;
     }
 
@@ -51,6 +65,8 @@ final class SettingsDispatcher {
                         change.getUpdateSite(),
                         (UpdateSiteRequest request, StreamObserver<UpdateSiteResponse> observer) ->
                                 SiteGrpc.update(calls, request, observer));
+            case UPDATE_BRANDING -> answer(change.getUpdateBranding(), this::updateBranding);
+            case UPDATE_SITE_CONFIG -> answer(config.orElseThrow(), this::updateConfig);
             case UPDATE_HOST ->
                 answer(
                         change.getUpdateHost(),
@@ -60,6 +76,17 @@ final class SettingsDispatcher {
                 Optional.of(StatusMapping.toStatus(
                         InvalidFieldsException.of("request", "must be one that this broker knows, found none")));
         };
+    }
+
+    private void updateBranding(UpdateBrandingRequest request, StreamObserver<UpdateBrandingResponse> observer) {
+        SiteGrpc.changeBranding(calls, request, observer);
+    }
+
+    private void updateConfig(PreparedUpdate update, StreamObserver<Committed> observer) {
+        calls.answer(
+                observer,
+                call -> call.read(Freshness.LINEARIZABLE, BrokerView::config)
+                        .thenCompose(found -> call.submit(update.command(found.value()), "")));
     }
 
     private Optional<StatusRuntimeException> pool(Change change) {
@@ -143,6 +170,12 @@ final class SettingsDispatcher {
     }
 
     private static String object(Message request) {
+        if (request instanceof UpdateSiteConfigRequest) {
+            return "config";
+        }
+        if (request instanceof UpdateBrandingRequest) {
+            return "branding";
+        }
         if (request instanceof GrantRoleRequest grant) {
             return "roles/" + grant.getRole() + " " + grant.getIdentity();
         }

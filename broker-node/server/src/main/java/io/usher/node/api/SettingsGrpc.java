@@ -12,6 +12,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.Reply;
 import io.usher.core.decide.SettingsDraft;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
@@ -20,19 +21,26 @@ import io.usher.node.api.call.Update;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.security.Lockouts;
+import io.usher.node.api.siteconfig.ConfigUpdates;
+import io.usher.node.api.siteconfig.PreparedUpdate;
+import io.usher.node.api.siteconfig.SignInLockouts;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ChangeSettingsResponse;
 import io.usher.proto.v1.SettingsServiceGrpc;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Serves the gRPC service for changes of several settings together. Each change becomes a command by way of the service
@@ -41,9 +49,11 @@ import java.util.concurrent.CompletionStage;
 public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplBase {
 
     private final Calls calls;
+    private final ConfigUpdates configUpdates;
 
-    public SettingsGrpc(Calls calls) {
+    public SettingsGrpc(Calls calls, ConfigUpdates configUpdates) {
         this.calls = calls;
+        this.configUpdates = configUpdates;
     }
 
     @Override
@@ -54,8 +64,27 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
             request.getChangesList()
                     .forEach(change -> SettingsDispatcher.method(change).ifPresent(caller::requireRoleFor));
             List<RequestId> attempts = Update.attemptsOf(Call.requestId(request.getRequestId()));
-            return new Attempt(call, request, attempts, Context.current()).run(1);
+            Context context = Context.current();
+            return prepareConfig(call, request)
+                    .thenCompose(config -> new Attempt(call, request, attempts, context, config).run(1));
         });
+    }
+
+    /** A draft is made within one read, which cannot wait for the site keys. */
+    private CompletionStage<Optional<PreparedUpdate>> prepareConfig(Call call, ChangeSettingsRequest request) {
+        for (int i = 0; i < request.getChangesCount(); i++) {
+            if (request.getChanges(i).hasUpdateSiteConfig()) {
+                try {
+                    return configUpdates
+                            .prepare(call, request.getChanges(i).getUpdateSiteConfig(), request.getValidateOnly())
+                            .thenApply(Optional::of);
+                } catch (InvalidFieldsException e) {
+                    return CompletableFuture.failedFuture(
+                            StatusMapping.ofChanges(new TreeMap<>(Map.of(i, StatusMapping.toStatus(e)))));
+                }
+            }
+        }
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     private static void check(ChangeSettingsRequest request) {
@@ -74,12 +103,16 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
         checks.result(() -> count);
     }
 
-    /** The commands that the changes translate to, or why some of them are refused. */
+    /**
+     * The commands that the changes translate to, or why some of them are refused.
+     *
+     * @param lockouts returns who is locked out, or throws unless the request allows that
+     */
     private record Draft(
             RequestId request,
             List<Command> commands,
             SortedMap<Integer, StatusRuntimeException> refused,
-            Lockouts lockouts) {}
+            Supplier<List<String>> lockouts) {}
 
     /** One request, tried again when an object changes between the draft and its place in the log. */
     private final class Attempt {
@@ -88,20 +121,27 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
         private final ChangeSettingsRequest request;
         private final List<RequestId> ids;
         private final Context context;
+        private final Optional<PreparedUpdate> config;
         private final long wanted;
 
-        Attempt(Call call, ChangeSettingsRequest request, List<RequestId> ids, Context context) {
+        Attempt(
+                Call call,
+                ChangeSettingsRequest request,
+                List<RequestId> ids,
+                Context context,
+                Optional<PreparedUpdate> config) {
             this.call = call;
             this.request = request;
             this.ids = ids;
             this.context = context;
-            this.wanted = Hashing.sha256()
-                    .hashBytes(request.toBuilder()
-                            .clearRequestId()
-                            .clearValidateOnly()
-                            .build()
-                            .toByteArray())
-                    .asLong();
+            this.config = config;
+            byte[] asked = request.toBuilder()
+                    .clearRequestId()
+                    .clearValidateOnly()
+                    .build()
+                    .toByteArray();
+            this.wanted = config.map(update -> update.fingerprint(asked))
+                    .orElseGet(() -> Hashing.sha256().hashBytes(asked).asLong());
         }
 
         CompletionStage<ChangeSettingsResponse> run(int round) {
@@ -110,7 +150,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
                 if (!draft.refused().isEmpty()) {
                     return CompletableFuture.failedFuture(StatusMapping.ofChanges(draft.refused()));
                 }
-                List<String> warnings = draft.lockouts().require(request);
+                List<String> warnings = draft.lockouts().get();
                 return call.submit(new ChangeSettings(draft.commands(), wanted), draft.request())
                         .thenCompose(committed -> isConflict(committed.reply()) && round < ids.size()
                                 ? run(round + 1)
@@ -129,7 +169,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
                 }
                 if (!isConflict(known.get())) {
                     // A retry: the log has the answer, and compares what was asked for.
-                    return new Draft(id, List.of(), new TreeMap<>(), Lockouts.of(view, List.of()));
+                    return new Draft(id, List.of(), new TreeMap<>(), List::of);
                 }
             }
             return draft(view, ids.get(ids.size() - 1));
@@ -138,11 +178,20 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
         private Draft draft(BrokerView view, RequestId id) {
             CommandContext supposed =
                     new CommandContext(view.applied().untaken(), calls.logTime(), Optional.of(id), call.origin());
-            DraftBroker broker = new DraftBroker(new SettingsDraft(view, supposed.notBefore(view.now())));
-            SettingsDispatcher services = new SettingsDispatcher(new Calls(broker, calls.headers(), calls.settings()));
+            SettingsDraft draft = new SettingsDraft(view, supposed.notBefore(view.now()));
+            DraftBroker broker = new DraftBroker(draft);
+            SettingsDispatcher services =
+                    new SettingsDispatcher(new Calls(broker, calls.headers(), calls.settings()), config);
             SortedMap<Integer, StatusRuntimeException> refused = new TreeMap<>();
             context.run(() -> makeAll(services, refused));
-            return new Draft(id, broker.commands(), refused, Lockouts.of(view, broker.commands()));
+            Lockouts ofRoles = Lockouts.of(view, broker.commands());
+            Optional<SignInLockouts> ofSignIn = config.map(update -> SignInLockouts.of(view, Caller.KEY.get(context)));
+            SiteConfig after = draft.view().config();
+            return new Draft(id, broker.commands(), refused, () -> {
+                List<String> all = new ArrayList<>(ofRoles.require(request));
+                ofSignIn.ifPresent(lockouts -> all.addAll(lockouts.require(after, request.getAllowLockout())));
+                return all;
+            });
         }
 
         /** Notes every mistake, but not those that follow from an earlier one. */

@@ -47,6 +47,7 @@ import io.usher.node.api.server.ServiceGate;
 import io.usher.node.api.server.SiteServices;
 import io.usher.node.api.signin.SignInAttemptGrpc;
 import io.usher.node.api.signin.SignInAttempts;
+import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.broker.config.ServerConfig;
@@ -103,6 +104,7 @@ final class BrokerServices {
     private final CloseStack open;
     private final FactorKeyFiles factorKeys;
     private final Succession succession;
+    private final ConfigHooks configHooks = new ConfigHooks();
 
     /** The parts that the services of a broker need. */
     record Foundation(
@@ -173,8 +175,8 @@ final class BrokerServices {
                 new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
                 agents);
-        SiteServices services =
-                new SiteServices(site(), new Health(), door, Optional.of(gate), AllServices.of(calls, watches, own));
+        var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
+        SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
         // Closed before the server, which waits for its calls: streams do not end by themselves.
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);

@@ -164,7 +164,9 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(new ScalingGrpc(calls, watches))
                 .addService(new BindingGrpc(calls))
                 .addService(new DecisionGrpc(calls))
-                .addService(new SettingsGrpc(calls))
+                .addService(SampleConfig.service(calls, broker))
+                .addService(new SettingsGrpc(
+                        calls, SampleConfig.service(calls, broker).updates()))
                 .addService(whatIf)
                 .addService(backup)
                 .addService(agents)

@@ -17,6 +17,7 @@ import io.usher.node.api.AllServices;
 import io.usher.node.api.FakeControl;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.SampleAuthority;
+import io.usher.node.api.SampleConfig;
 import io.usher.node.api.SampleSignIns;
 import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SignInGrpc;
@@ -41,9 +42,12 @@ import io.usher.node.api.membership.SupportedLevels;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
+import io.usher.node.api.siteconfig.ConfigHooks;
+import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.command.Run;
+import io.usher.node.configstore.ConfigStore;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.factor.FactorKeys;
 import io.usher.node.feed.EventFeed;
@@ -53,6 +57,7 @@ import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
+import io.usher.node.siteconfig.section.SiteSections;
 import io.usher.node.ticket.BrokerKey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -114,9 +119,12 @@ final class MemoryBroker implements AutoCloseable {
         Supplier<List<BrokerAgents>> agents = () -> List.of(new LocalAgents(calls, notices));
         HostPings pings = (ping, deadline) ->
                 CompletableFuture.completedFuture(new PingAnswer.Renewed(log.now(), Duration.ofMinutes(1)));
+        ConfigStore store = SampleConfig.store(log, folder);
+        ConfigHooks hooks = new ConfigHooks();
         return AllServices.of(
                 calls,
                 watches,
+                new SiteConfigGrpc(calls, SiteSections.CATALOG, store, hooks),
                 List.of(
                         new SiteGrpc(
                                 calls,

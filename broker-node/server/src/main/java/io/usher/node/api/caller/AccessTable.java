@@ -38,6 +38,7 @@ import io.usher.proto.v1.ShadowServiceGrpc;
 import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.util.Collections;
@@ -131,6 +132,8 @@ public final class AccessTable {
         rows(SiteServiceGrpc.SERVICE_NAME, READERS_AND_PORTALS, "GetBranding");
         rows(SiteServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateBranding");
         rows(SiteServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateSite", "UpgradeSite", "UpdateSecuritySettings");
+        rows(SiteConfigServiceGrpc.SERVICE_NAME, READERS, "GetSiteConfig");
+        rows(SiteConfigServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateSiteConfig", "TestSiteConfig");
         // Each change also needs its own role.
         rows(SettingsServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ChangeSettings");
         rows(BrokerServiceGrpc.SERVICE_NAME, READERS, "GetBroker", "ListBrokers", "WatchBrokers");
