@@ -31,8 +31,11 @@ public final class Totp {
         return BaseEncoding.base32().omitPadding().encode(secret);
     }
 
-    /** Returns what authenticator apps read from a QR code. */
-    public static String uri(byte[] secret, String issuer, String user) {
+    /** Returns what authenticator apps read from a QR code. They list the account under the portal's name. */
+    public static String uri(byte[] secret, String portalName, String user) {
+        // Apps split the label at its first colon, even an escaped one.
+        String name = portalName.replaceAll("[:\\s]+", " ").strip();
+        String issuer = name.isEmpty() ? "Usher" : name;
         PercentEscaper escaper = new PercentEscaper("-._", false);
         return "otpauth://totp/" + escaper.escape(issuer) + ":" + escaper.escape(user) + "?secret=" + text(secret)
                 + "&issuer=" + escaper.escape(issuer);

@@ -18,6 +18,7 @@ import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.ExplainDecisionRequest;
 import io.usher.proto.v1.ListDecisionsRequest;
 import io.usher.proto.v1.ListSignInsRequest;
+import io.usher.proto.v1.ListUsersRequest;
 import io.usher.proto.v1.ResetSecondFactorsRequest;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SecuritySettings;
@@ -28,6 +29,7 @@ import io.usher.proto.v1.SignOutUserRequest;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UnlockSignInRequest;
 import io.usher.proto.v1.UpdateSecuritySettingsRequest;
+import io.usher.proto.v1.UserServiceGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -101,6 +103,7 @@ class StaffRolesTest {
         List<Runnable> reads = List.of(
                 () -> SignInServiceGrpc.newBlockingStub(api.channel)
                         .listSignIns(ListSignInsRequest.getDefaultInstance()),
+                () -> UserServiceGrpc.newBlockingStub(api.channel).listUsers(ListUsersRequest.getDefaultInstance()),
                 () -> api.decisions().listDecisions(ListDecisionsRequest.getDefaultInstance()),
                 () -> api.decisions()
                         .explainDecision(ExplainDecisionRequest.newBuilder()

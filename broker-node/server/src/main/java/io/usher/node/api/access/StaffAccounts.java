@@ -39,7 +39,7 @@ public record StaffAccounts(List<IdentityPattern> administrators) {
         return call.read(Freshness.LINEARIZABLE, view -> isStaff(view, user)).thenAccept(isStaff -> {
             if (isStaff.value()) {
                 throw Denial.of(action, AccessTable.ADMINISTRATORS, caller)
-                        .because("user " + user + " has a role in this site; ask an administrator");
+                        .because("user " + user + " has a role in this site");
             }
         });
     }

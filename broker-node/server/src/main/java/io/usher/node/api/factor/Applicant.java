@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
  * A sign-in that shows or enrolls a second factor, as one read found it.
  *
  * @param own without factors for a user whom the site has not recorded
+ * @param portalName empty if the site has no branding
  */
 record Applicant(
         SignIn signIn,
@@ -30,7 +31,8 @@ record Applicant(
         String challenge,
         SecondFactorPolicy policy,
         boolean isComplete,
-        boolean mayEnroll) {
+        boolean mayEnroll,
+        String portalName) {
 
     /** Reads linearizably: the previous step may have gone through another broker. */
     static CompletionStage<ReadResult<Applicant>> read(Call call, Browser browser, StaffAccounts staff, LogTime now) {
@@ -54,7 +56,8 @@ record Applicant(
                         policy,
                         factors.isComplete(signIn, policy),
                         factors.mayEnroll(signIn, browser.linkSha256(), policy, now)
-                                && !isLinkVoid(view, signIn, staff)));
+                                && !isLinkVoid(view, signIn, staff),
+                        view.branding().title()));
     }
 
     /** At the reset, the site may not have known the groups that this sign-in has brought. */

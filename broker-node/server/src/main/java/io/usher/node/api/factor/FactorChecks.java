@@ -99,7 +99,10 @@ final class FactorChecks {
         if (purpose == CreateChallengeRequest.Purpose.PURPOSE_ENROLL_TOTP) {
             byte[] secret = Totp.newSecret();
             response.setTotpSecret(Totp.text(secret))
-                    .setTotpUri(Totp.uri(secret, "Usher", applicant.own().user().value()));
+                    .setTotpUri(Totp.uri(
+                            secret,
+                            applicant.portalName(),
+                            applicant.own().user().value()));
             return keys.forSealing()
                     .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)))
                     .thenApply(key -> Applicant.challengeOf(key.seal(secret)));

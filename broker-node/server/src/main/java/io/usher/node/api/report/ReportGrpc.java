@@ -6,6 +6,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.accessrecord.AccessEvent;
+import io.usher.node.accessrecord.AccessKind;
 import io.usher.node.accessrecord.AccessRecord;
 import io.usher.node.accessrecord.EventFilter;
 import io.usher.node.accessrecord.EventPosition;
@@ -23,19 +24,24 @@ import io.usher.node.api.caller.Denial;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.EnumMapping;
+import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.ListAccessEventsRequest;
 import io.usher.proto.v1.ListAccessEventsResponse;
 import io.usher.proto.v1.ListAccessTotalsRequest;
 import io.usher.proto.v1.ListAccessTotalsResponse;
+import io.usher.proto.v1.ListSignInProblemsRequest;
+import io.usher.proto.v1.ListSignInProblemsResponse;
 import io.usher.proto.v1.ReadConsistency;
 import io.usher.proto.v1.ReportServiceGrpc;
 import io.usher.proto.v1.ResponseHeader;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -51,6 +57,14 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
 
     /** More than in other lists, since each page reads the whole period. */
     private static final int MAX_TOTALS = 5_000;
+
+    private static final int MAX_PROBLEMS = 10;
+    private static final Duration PROBLEM_PERIOD = Duration.ofDays(7);
+    private static final Set<AccessKind> ATTEMPTS = Set.of(
+            AccessKind.SIGN_IN,
+            AccessKind.SIGN_IN_FAILED,
+            AccessKind.SECOND_FACTOR_MISSING,
+            AccessKind.SECOND_FACTOR_FAILED);
 
     private final Calls calls;
     private final AccessRecord record;
@@ -106,6 +120,30 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
             response.addEvents(ReportMapping.toProto(withoutNames ? event.withoutNames() : event));
         }
         return response;
+    }
+
+    @Override
+    public void listSignInProblems(
+            ListSignInProblemsRequest request, StreamObserver<ListSignInProblemsResponse> observer) {
+        calls.answer(observer, call -> {
+            String user = new FieldChecks().required("user", () -> call.names().user(Names.user(request.getUser())));
+            long start = calls.logTime().epochMillis() - PROBLEM_PERIOD.toMillis();
+            EventFilter filter =
+                    new EventFilter(start, Long.MAX_VALUE, ATTEMPTS, call.names(), user, "", "", Optional.empty());
+            Scope scope = new Scope(filter, EventPosition.endOf(0), request.getConsistency());
+            return read(call, scope, (reader, header, gaps) -> {
+                EventPage page =
+                        reader.newest(filter, EventPosition.endOf(Long.MAX_VALUE), MAX_PROBLEMS, call.deadline());
+                return ListSignInProblemsResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllEvents(page.events().stream()
+                                .takeWhile(event -> event.kind() != AccessKind.SIGN_IN)
+                                .map(ReportMapping::toProto)
+                                .toList())
+                        .setOmissions(ReportMapping.omissions(gaps, reader))
+                        .build();
+            });
+        });
     }
 
     @Override

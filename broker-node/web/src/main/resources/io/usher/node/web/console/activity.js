@@ -1,17 +1,17 @@
-// Sign-ins and decisions, which a site may keep from auditors. The rest of a page is still of use to them.
+// Users, sign-ins and decisions, which a site may keep from auditors. The rest of a page is still of use to them.
 import { ask } from "./api.js";
 
 /**
- * Like ask(), but a refusal for lack of a role gives an empty answer with isHidden.
+ * Like ask(), but a refusal for lack of a role, or by an older broker, gives an empty answer with isHidden.
  * @param {string} method
  * @param {object} request
  * @returns {Promise<any>}
  */
 export function askActivity(method, request) {
   return ask(method, request).catch((/** @type {{ code: string }} */ failure) => {
-    if (failure.code !== "permission_denied") {
+    if (failure.code !== "permission_denied" && failure.code !== "unimplemented") {
       throw failure;
     }
-    return { signIns: [], decisions: [], isHidden: true };
+    return { users: [], signIns: [], decisions: [], isHidden: true };
   });
 }

@@ -5,13 +5,14 @@ import { explained } from "./decision.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
 import { hostHeading } from "./host-page.js";
 import { failedLaunchesCard } from "./launches.js";
+import { lookUp } from "./look-up.js";
 import { pager } from "./paging.js";
 import { powerFailure, readFailedHosts } from "./power.js";
 import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
-import { find } from "./search.js";
+import { factorCard } from "./second-factor.js";
 import { sessionTable } from "./session-rows.js";
-import { readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
+import { isOnRecord, readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
 import { readSimilar, similarCard } from "./similar.js";
 import { clock, id, word } from "./words.js";
 
@@ -25,7 +26,7 @@ const ACTIONS = [
 ];
 
 export async function read(choice, site, before) {
-  const found = await find(choice.find, choice.decision, choice.page);
+  const found = await lookUp(choice);
   const about = found.host ? { host: found.host.name }
     : found.isUser ? { user: found.sought } : found.sessions[0] && { session: found.sessions[0].name };
   const [asked, prospects, attempts, similar, failedHosts] = await Promise.all([
@@ -50,6 +51,7 @@ export function show(found, { pools }, choice) {
       host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
       sessionTable(sessions, host ? "Host" : found.isUser && "User")),
     found.attempts && [signInCard(found.attempts, found.sought), shadowCard(found.attempts)],
+    found.attempts && factorCard(found.attempts.factors, found.sought),
     failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
     found.waiting.length > 0 && queueCard(found.waiting),
     actions.length > 0 && card("Recent actions", table("Recent actions", ACTIONS, actions, ({ name }) => name)),
@@ -75,7 +77,7 @@ function summary({ isUser, sessions, waiting, decisions: [latest], decision, att
     return state("warning", `Waiting in the queue at position ${waiting[0].position}.`);
   }
   if (!latest) {
-    return state("notice", attempts.signIns.length > 0 || attempts.events?.length > 0
+    return state("notice", isOnRecord(attempts)
       ? "No session." : "No session, recent request or host matches this exact name.");
   }
   return latest.chosenHost

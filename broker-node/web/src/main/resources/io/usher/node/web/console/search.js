@@ -64,7 +64,7 @@ async function findNamed(sought) {
   return null;
 }
 
-async function findUser(sought, chosen) {
+export async function findUser(sought, chosen) {
   const [listed, queued, { decisions, failed }] = await Promise.all([
     ask("SessionService/ListSessions", { user: sought, pageSize: 100 }),
     ask("QueueService/ListQueueEntries", { user: sought, pageSize: 100 }),

@@ -5,11 +5,15 @@ import { may } from "./caller.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, remark, state, table } from "./dom.js";
 import { EVENT_COLUMNS, spoken } from "./report-rows.js";
+import { readFactors } from "./second-factor.js";
 import { clock, isolated, plain } from "./words.js";
 
 /** @typedef {{ method: string, clientAddress: string, gateway: string, createTime: number }} SignIn */
 /** @typedef {import("./report-rows.js").AccessEvent} AccessEvent */
-/** @typedef {{ signIns: SignIn[], isHidden?: boolean, events?: AccessEvent[], shadowed?: AccessEvent[] }} Attempts */
+/**
+ * @typedef {{ signIns: SignIn[], isHidden?: boolean, events?: AccessEvent[], shadowed?: AccessEvent[],
+ *   factors: import("./second-factor.js").Factors, isListed: boolean }} Attempts
+ */
 
 const WEEK = 7 * 24 * 3_600_000;
 const LATEST = 10;
@@ -28,12 +32,32 @@ const COLUMNS = [
  * @returns {Promise<Attempts>}
  */
 export async function readSignIns(user) {
-  const [{ signIns, isHidden }, events, shadowed] = await Promise.all([
+  const [{ signIns, isHidden }, events, shadowed, factors, { users }] = await Promise.all([
     askActivity("SignInService/ListSignIns", { user, pageSize: LATEST }),
-    latestEvents({ user, kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", ...FAILURES] }, WEEK, LATEST),
-    latestEvents({ user, kinds: ["KIND_SHADOW"] }, WEEK, LATEST)
+    readAttempts(user),
+    latestEvents({ user, kinds: ["KIND_SHADOW"] }, WEEK, LATEST),
+    readFactors(user),
+    askActivity("UserService/ListUsers", { userContains: user })
   ]);
-  return { signIns, isHidden, events, shadowed };
+  const isListed = users.some((/** @type {{ user: string }} */ one) => one.user === user.toLowerCase());
+  return { signIns, isHidden, events, shadowed, factors, isListed };
+}
+
+/** Operators see what went wrong since the latest sign-in, but not when a user worked. */
+function seesOnlyProblems() {
+  return may("ReportService/ListSignInProblems") && !may("ReportService/ListAccessEvents");
+}
+
+/** @param {string} user */
+async function readAttempts(user) {
+  return seesOnlyProblems()
+    ? (await ask("ReportService/ListSignInProblems", { user }).catch(withoutRecord))?.events
+    : latestEvents({ user, kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", ...FAILURES] }, WEEK, LATEST);
+}
+
+/** @param {Attempts} attempts */
+export function isOnRecord({ signIns, events = [], isListed }) {
+  return signIns.length > 0 || events.length > 0 || isListed;
 }
 
 /**
@@ -58,9 +82,16 @@ export async function latestEvents(wanted, period, pageSize) {
  * @param {Attempts | false | undefined} attempts
  */
 export function signInProblem(attempts) {
-  const latest = attempts && attempts.events?.find(({ kind }) => kind.startsWith("KIND_SIGN_IN"));
-  return latest && latest.kind === "KIND_SIGN_IN_FAILED"
-    && state("warning", `The latest sign-in failed (${clock(latest.eventTime)}): ${spoken(latest.detail)}.`);
+  const latest = attempts && attempts.events?.find(({ kind }) => kind !== "KIND_LAUNCH_REFUSED");
+  if (!latest || latest.kind === "KIND_SIGN_IN") {
+    return false;
+  }
+  const reason = {
+    KIND_SECOND_FACTOR_MISSING: "no second factor has been entered",
+    KIND_SECOND_FACTOR_FAILED: "the second factor was not accepted"
+  }[latest.kind] ?? spoken(latest.detail);
+  const outcome = latest.kind === "KIND_SECOND_FACTOR_MISSING" ? "is unfinished" : "failed";
+  return state("warning", `The latest sign-in ${outcome} (${clock(latest.eventTime)}): ${reason}.`);
 }
 
 /**
@@ -83,10 +114,10 @@ export function signInCard({ signIns, isHidden, events }, user) {
     signIns.length > 0
       ? table("Current sign-ins", COLUMNS, signIns, (/** @type {SignIn} */ one) => `${signIns.indexOf(one)}`)
       : remark(isHidden ? "To see sign-ins and decisions you need the role reporter." : "Not signed in at a portal."),
-    element("h3", null, "Latest attempts, within 7 days"),
+    element("h3", null, seesOnlyProblems() ? "Problems since the latest sign-in" : "Latest attempts, within 7 days"),
     events?.length
       ? table("Attempts", columns, events, (/** @type {AccessEvent} */ { position }) => position)
-      : remark(events ? "None." : "To see them you need the role reporter, on a site with an access record."),
+      : remark(events ? "None." : "To see them you need the role operator or reporter, and an access record."),
     actions(offer("Unlock", unlock(user)), signIns.length > 0 && offer("Sign out", signOut(user))));
 }
 

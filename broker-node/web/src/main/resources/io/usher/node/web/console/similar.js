@@ -17,12 +17,13 @@ const MAX_HOST_ID = 63;
  */
 export async function readSimilar(sought) {
   const text = sought.toLowerCase();
-  const [{ sessions }, { signIns }, { hosts }] = await Promise.all([
+  const [{ sessions }, { signIns }, known, { hosts }] = await Promise.all([
     readSessions({ userContains: text }, 100),
     askActivity("SignInService/ListSignIns", { userContains: text, pageSize: 100 }),
+    askActivity("UserService/ListUsers", { userContains: text, pageSize: MOST + 2 }),
     text.length > MAX_HOST_ID ? { hosts: [] } : ask("HostService/ListHosts", { idContains: text, pageSize: MOST + 1 })
   ]);
-  const users = [...new Set([...sessions, ...signIns].map(({ user }) => String(user)))].sort();
+  const users = [...new Set([...sessions, ...signIns, ...known.users].map(({ user }) => String(user)))].sort();
   return [
     ...users.map((name) => ({ name, kind: "user", find: name })),
     ...hosts.map((/** @type {{ name: string }} */ { name }) => ({ name: id(name), kind: "host", find: name }))
