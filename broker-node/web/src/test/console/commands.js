@@ -22,6 +22,7 @@ import { edit, publish, withdraw } from "./publish.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { editSchedule } from "./schedule-form.js";
 import { commandLine } from "./shell.js";
+import { resetFactors } from "./second-factor.js";
 import { signOut, unlock } from "./sign-ins.js";
 
 globalThis.crypto ??= webcrypto;
@@ -142,6 +143,7 @@ const FORMS = [
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
   [unlock("-alice")],
   [signOut("-alice")],
+  [resetFactors("-alice", "https://desk.example/")],
   [promote("b2")]
 ];
 

@@ -15,6 +15,7 @@ import io.usher.node.cli.login.SecondFactorCommand;
 import io.usher.node.cli.login.SignInCommand;
 import io.usher.node.cli.login.SignOutCommand;
 import io.usher.node.cli.report.ReportCommand;
+import io.usher.node.cli.report.UserCommand;
 import io.usher.node.cli.security.SecurityCommand;
 import io.usher.node.cli.session.AssignCommand;
 import io.usher.node.cli.session.DecisionCommand;
@@ -106,6 +107,7 @@ final class CommandCatalog {
                     new Entry("role", RoleCommand.class, "Grant, revoke or list roles"),
                     new Entry("report", ReportCommand.class, "Show who signed in, failed, or used which resource"),
                     new Entry("audit", AuditCommand.class, "Show who changed what, or revert a change"),
+                    new Entry("user", UserCommand.class, "List users, or show why one cannot sign in"),
                     new Entry("second-factor", SecondFactorCommand.class, "Show and reset the second factors of users"),
                     new Entry("sign-in", SignInCommand.class, "List who is signed in, or unlock a user"),
                     new Entry("sign-out", SignOutCommand.class, "Sign a user out of the portal and the console"),

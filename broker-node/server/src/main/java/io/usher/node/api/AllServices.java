@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.usher.node.api.acme.AcmeGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.gateway.GatewayGrpc;
+import io.usher.node.api.report.UserGrpc;
 import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.api.watch.WatchStreams;
@@ -37,6 +38,7 @@ public final class AllServices {
         all.add(new ActionGrpc(calls));
         all.add(new BindingGrpc(calls));
         all.add(new ScalingGrpc(calls, watches));
+        all.add(new UserGrpc(calls));
         all.add(new DecisionGrpc(calls));
         all.add(config);
         all.add(new SettingsGrpc(calls, config.updates()));

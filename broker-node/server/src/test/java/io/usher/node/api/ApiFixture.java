@@ -40,6 +40,7 @@ import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.report.UserGrpc;
 import io.usher.node.api.security.HostIdentityGrpc;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
@@ -163,6 +164,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(new ActionGrpc(calls))
                 .addService(new ScalingGrpc(calls, watches))
                 .addService(new BindingGrpc(calls))
+                .addService(new UserGrpc(calls))
                 .addService(new DecisionGrpc(calls))
                 .addService(SampleConfig.service(calls, broker))
                 .addService(new SettingsGrpc(

@@ -34,10 +34,12 @@ import io.usher.proto.v1.ReportServiceGrpc;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
+import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UserServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -65,6 +67,9 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             GatewayServiceGrpc.getListGatewaysMethod(),
                             GatewayServiceGrpc.getRemoveGatewayMethod(),
                             HostIdentityServiceGrpc.getTrustHostMethod(),
+                            SecondFactorServiceGrpc.getListSecondFactorsMethod(),
+                            SecondFactorServiceGrpc.getResetSecondFactorsMethod(),
+                            UserServiceGrpc.getListUsersMethod(),
                             SignInAttemptServiceGrpc.getUnlockSignInMethod(),
                             SignInServiceGrpc.getListSignInsMethod(),
                             SignInServiceGrpc.getSignOutUserMethod()),

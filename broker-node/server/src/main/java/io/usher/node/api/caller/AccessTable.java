@@ -40,6 +40,7 @@ import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UserServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -245,6 +246,8 @@ public final class AccessTable {
 
     private static void reports() {
         rows(ReportServiceGrpc.SERVICE_NAME, REPORTERS, "ListAccessEvents");
+        rows(ReportServiceGrpc.SERVICE_NAME, withReporters(OPERATORS), "ListSignInProblems");
+        rows(UserServiceGrpc.SERVICE_NAME, READERS, "ListUsers");
         // With names only for reporters.
         rows(ReportServiceGrpc.SERVICE_NAME, withReporters(READERS), "ListAccessTotals");
     }

@@ -35,6 +35,7 @@ export const CALLS = {
   "ReportService/ListAccessTotals": [
     "filter", "grouping", "timeZone", "withoutNames", "pageSize", "pageToken", "consistency",
   ],
+  "ReportService/ListSignInProblems": ["user", "consistency"],
   "ResourceService/ListResources": ["pageSize", "pageToken", "consistency"],
   "ResourceService/ListUserResources": [
     "user", "groups", "clientName", "clientAddress", "clientOs", "gateway", "showHidden", "pageSize", "pageToken",
@@ -43,13 +44,16 @@ export const CALLS = {
   "RoleService/GetCaller": [],
   "RoleService/ListRoleGrants": ["pageSize", "pageToken", "consistency"],
   "ScheduleService/ListSchedules": ["pageSize", "pageToken", "consistency"],
+  "SecondFactorService/ListSecondFactors": ["user", "pageSize", "pageToken", "consistency"],
   "SessionService/GetSession": ["name", "consistency"],
   "SessionService/ListSessions": [
     "pageSize", "pageToken", "consistency", "user", "host", "pool", "resource", "state", "client", "userContains",
   ],
   "SignInService/ListSignIns": ["pageSize", "pageToken", "consistency", "user", "userContains"],
   "SiteService/GetBranding": ["consistency"],
+  "SiteService/GetSecuritySettings": ["consistency"],
   "SiteService/GetSite": ["consistency"],
+  "UserService/ListUsers": ["userContains", "withoutSecondFactor", "pageSize", "pageToken", "consistency"],
   "WhatIfService/Forecast": ["suppositions", "usersReturn", "logon", "logonCount", "consistency"],
 };
 
@@ -66,6 +70,7 @@ export const ROLES = {
   "AuditService/ListAuditEntries": ["ROLE_ADMIN", "ROLE_AUDITOR"],
   "AuditService/RevertChange": ["ROLE_ADMIN"],
   "ReportService/ListAccessEvents": ["ROLE_ADMIN", "ROLE_REPORTER"],
+  "ReportService/ListSignInProblems": ["ROLE_ADMIN", "ROLE_OPERATOR", "ROLE_REPORTER"],
   "NotificationService/SetNotificationRule": ["ROLE_ADMIN"],
   "NotificationService/DeleteNotificationRule": ["ROLE_ADMIN"],
   "PoolService/CreatePool": ["ROLE_ADMIN"],
@@ -90,6 +95,7 @@ export const ROLES = {
   "SessionService/DisconnectSession": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SessionService/EndSession": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "QueueService/CancelQueueEntry": ["ROLE_ADMIN", "ROLE_OPERATOR"],
+  "SecondFactorService/ResetSecondFactors": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInService/SignOutUser": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInAttemptService/UnlockSignIn": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "HostIdentityService/TrustHost": ["ROLE_ADMIN"],
@@ -214,6 +220,7 @@ export const MESSAGES = {
     "sharedAddress": "SharedAddress",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "GetSecuritySettingsResponse": {"header": "ResponseHeader", "securitySettings": "SecuritySettings"},
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
   "GrantRoleResponse": {"header": "ResponseHeader", "grant": "RoleGrant", "warnings": "text[]"},
@@ -241,6 +248,7 @@ export const MESSAGES = {
     "name": "text", "purpose": "text", "pool": "text", "user": "text", "groups": "text[]", "expireTime": "time",
     "maxUses": "number", "joined": "text[]", "createTime": "time", "useCount": "number", "noPortal": "flag",
   },
+  "KnownUser": {"user": "text", "signedIn": "flag", "sessionCount": "number", "totp": "flag", "passkeys": "number"},
   "Label": {"key": "text", "value": "text"},
   "LaunchFailure": {"resource": "text", "fence": "text", "exitCode": "number", "error": "text", "failTime": "time"},
   "Lead": {"term": "number", "sinceTime": "time", "cause": "text"},
@@ -277,11 +285,14 @@ export const MESSAGES = {
   "ListResourcesResponse": {"header": "ResponseHeader", "resources": "Resource[]", "nextPageToken": "text"},
   "ListRoleGrantsResponse": {"header": "ResponseHeader", "grants": "RoleGrant[]", "nextPageToken": "text"},
   "ListSchedulesResponse": {"header": "ResponseHeader", "schedules": "Schedule[]", "nextPageToken": "text"},
+  "ListSecondFactorsResponse": {"header": "ResponseHeader", "users": "UserSecondFactors[]", "nextPageToken": "text"},
   "ListSessionsResponse": {"header": "ResponseHeader", "sessions": "Session[]", "nextPageToken": "text"},
+  "ListSignInProblemsResponse": {"header": "ResponseHeader", "events": "AccessEvent[]", "omissions": "AccessOmissions"},
   "ListSignInsResponse": {"header": "ResponseHeader", "signIns": "SignIn[]", "nextPageToken": "text"},
   "ListUserResourcesResponse": {
     "header": "ResponseHeader", "resources": "UserResource[]", "nextPageToken": "text", "knownGroups": "text[]",
   },
+  "ListUsersResponse": {"header": "ResponseHeader", "users": "KnownUser[]", "nextPageToken": "text"},
   "Load": {
     "cpuPermille": "number", "memoryUsedBytes": "number", "memoryTotalBytes": "number",
     "customCounters": "CounterReading[]", "startingMilliseats": "number", "processors": "number", "draining": "flag",
@@ -329,6 +340,7 @@ export const MESSAGES = {
     "leftCount": "number",
   },
   "ResetHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "ResetSecondFactorsResponse": {"header": "ResponseHeader"},
   "Resource": {
     "name": "text", "kind": "text", "displayName": "text", "state": "text", "maintenanceMessage": "text",
     "pools": "text[]", "commandLine": "text", "etag": "text", "concurrentUserLimit": "number",
@@ -355,6 +367,13 @@ export const MESSAGES = {
   "Schedule.Step": {"offset": "span", "action": "text", "title": "text", "text": "text"},
   "ScheduledMinimum": {"window": "text", "hosts": "number"},
   "SeatCost": {"processorMillionths": "number", "memoryBytes": "number"},
+  "SecuritySettings": {
+    "name": "text", "etag": "text", "strict": "flag", "hostAccountRoles": "flag", "groupsFollowDomains": "flag",
+    "restrictAuditors": "flag", "signInLifetime": "span", "signInIdleTimeout": "span",
+    "accessRecordRetentionDays": "number", "secondFactorRequired": "flag", "enrollEndTime": "time",
+    "secondFactorExemptNetworks": "text[]", "secondFactorClaims": "text[]", "portalUrl": "text",
+    "verifyAgentlessHosts": "flag", "preventLockouts": "flag", "closeTunnels": "flag",
+  },
   "Session": {
     "name": "text", "user": "text", "resource": "text", "pool": "text", "host": "text", "state": "text",
     "stateTime": "time", "fence": "text", "ticketRedeemed": "flag", "hostKey": "text", "clientName": "text",
@@ -392,6 +411,10 @@ export const MESSAGES = {
     "resource": "text", "kind": "text", "displayName": "text", "folderPath": "text[]", "state": "text",
     "maintenanceMessage": "text", "visibility": "text", "stateOwner": "text", "filters": "FilterFinding[]",
     "icon": "text", "commandLine": "text", "blockedTransfers": "text[]",
+  },
+  "UserSecondFactors": {
+    "user": "text", "totp": "flag", "passkeys": "number", "wrongCodes": "number", "unlockTime": "time",
+    "linkExpireTime": "time",
   },
   "VirtualIpStatus": {"state": "text", "subnets": "text[]", "held": "span"},
 };

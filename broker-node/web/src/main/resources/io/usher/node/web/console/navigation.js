@@ -17,6 +17,7 @@ import * as resources from "./resources.js";
 import * as roles from "./roles.js";
 import * as schedules from "./schedules.js";
 import * as sessions from "./sessions.js";
+import * as users from "./users.js";
 import { symbol } from "./symbols.js";
 
 /** @typedef {{ label: string, page: object, needs?: string }} Entry needs is a call that the page cannot do without */
@@ -26,6 +27,7 @@ const GROUPS = {
   Monitor: {
     "": { label: "Overview", page: overview },
     sessions: { label: "Sessions", page: sessions },
+    users: { label: "Users", page: users },
     reports: { label: "Reports", page: reports },
     notifications: { label: "Notifications", page: notifications },
     changes: { label: "Audit log", page: audit, needs: "AuditService/ListAuditEntries" }
