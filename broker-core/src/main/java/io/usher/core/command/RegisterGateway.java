@@ -19,6 +19,8 @@ public record RegisterGateway(GatewayId id, GatewayProfile profile, boolean stop
 
     @Override
     public FeatureLevel needs() {
-        return profile.virtualIp().isPresent() ? FeatureLevel.SHARED_ADDRESS : FeatureLevel.SECURITY;
+        return profile.virtualIp().isPresent() || !profile.sections().isEmpty()
+                ? FeatureLevel.SHARED_ADDRESS
+                : FeatureLevel.SECURITY;
     }
 }

@@ -17,11 +17,13 @@ public record GatewayProfile(
         String portalAddress,
         List<String> rdpAddresses,
         List<GatewayCertificate> certificates,
-        @AddedLater(level = 5) Optional<VirtualIpStatus> virtualIp) {
+        @AddedLater(level = 5) Optional<VirtualIpStatus> virtualIp,
+        @AddedLater(level = 5) List<SectionStatus> sections) {
 
     public static final int MAX_ADDRESSES = 64;
 
     private static final int MAX_VERSION = 64;
+    private static final int MAX_SECTIONS = 32;
 
     /** A DNS name and a port. */
     private static final int MAX_ADDRESS = 260;
@@ -34,6 +36,18 @@ public record GatewayProfile(
         Range.require("number of certificates", certificates.size(), 0, CertificateUse.values().length);
         rdpAddresses = List.copyOf(rdpAddresses);
         certificates = List.copyOf(certificates);
+        Range.require("number of sections", sections.size(), 0, MAX_SECTIONS);
+        sections = List.copyOf(sections);
+    }
+
+    /** A profile of a gateway that does not know the site's configuration. */
+    public GatewayProfile(
+            String version,
+            String portalAddress,
+            List<String> rdpAddresses,
+            List<GatewayCertificate> certificates,
+            Optional<VirtualIpStatus> virtualIp) {
+        this(version, portalAddress, rdpAddresses, certificates, virtualIp, List.of());
     }
 
     /** A profile that says nothing about the virtual IP. */

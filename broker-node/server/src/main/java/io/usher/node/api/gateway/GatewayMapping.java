@@ -10,6 +10,7 @@ import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.model.gateway.SectionStatus;
 import io.usher.core.model.gateway.VirtualIpState;
 import io.usher.core.model.gateway.VirtualIpStatus;
 import io.usher.core.model.security.JoinPurpose;
@@ -20,6 +21,7 @@ import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.Times;
 import io.usher.proto.v1.Gateway.State;
 import io.usher.proto.v1.GatewayCertificate.Kind;
+import io.usher.proto.v1.GatewaySectionStatus;
 import io.usher.proto.v1.RegisterGatewayRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -55,13 +57,21 @@ final class GatewayMapping {
                                 .toList(),
                         given.hasVirtualIp() && level.covers(FeatureLevel.SHARED_ADDRESS)
                                 ? Optional.of(toCore(given.getVirtualIp()))
-                                : Optional.empty()));
+                                : Optional.empty(),
+                        given.getSectionsList().stream()
+                                .filter(status -> level.covers(FeatureLevel.SHARED_ADDRESS))
+                                .map(GatewayMapping::toCore)
+                                .toList()));
         return checks.result(() -> new RegisterGateway(id.get(), profile.get(), request.getStopping()));
     }
 
     private static GatewayCertificate toCore(io.usher.proto.v1.GatewayCertificate given) {
         return new GatewayCertificate(
                 KINDS.toCore(given.getKind()), Times.time(given.getStartTime()), Times.time(given.getExpireTime()));
+    }
+
+    private static SectionStatus toCore(GatewaySectionStatus given) {
+        return new SectionStatus(given.getSection(), given.getOverridden(), given.getProblem());
     }
 
     private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given) {
@@ -94,6 +104,12 @@ final class GatewayMapping {
                                 .map(AddressRange::value)
                                 .toList())
                         .setHeld(Times.of(status.held())));
+        for (SectionStatus status : profile.sections()) {
+            shown.addSectionsBuilder()
+                    .setSection(status.section())
+                    .setOverridden(status.overridden())
+                    .setProblem(status.problem());
+        }
         return shown.build();
     }
 }

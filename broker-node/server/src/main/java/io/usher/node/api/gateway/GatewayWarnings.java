@@ -28,6 +28,10 @@ public final class GatewayWarnings {
             for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
                 warnings.add(expiry(gateway, certificate, view.now()));
             }
+            gateway.profile().sections().stream()
+                    .filter(status -> gateway.isUp() && !status.problem().isEmpty())
+                    .forEach(status -> warnings.add("gateway " + gateway.id() + " cannot apply the site's "
+                            + status.section() + " settings: " + status.problem()));
         }
         warnings.addAll(SharedAddressStatus.of(view).warnings());
         return warnings;

@@ -16,6 +16,7 @@ import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.model.gateway.SectionStatus;
 import io.usher.core.model.gateway.VirtualIpState;
 import io.usher.core.model.gateway.VirtualIpStatus;
 import java.time.Duration;
@@ -36,7 +37,8 @@ final class GatewaySamples {
                     List.of("0.0.0.0:3389"),
                     List.of(new GatewayCertificate(CertificateUse.ACME, new LogTime(1_000), new LogTime(9_000))),
                     Optional.of(new VirtualIpStatus(
-                            VirtualIpState.HOLDER, List.of(new AddressRange("10.0.0.0/24")), Duration.ofSeconds(2)))),
+                            VirtualIpState.HOLDER, List.of(new AddressRange("10.0.0.0/24")), Duration.ofSeconds(2))),
+                    List.of(new SectionStatus("windows", true, "no route"))),
             GatewayState.STOPPED,
             new LogTime(2_000),
             new LogTime(3_000));
