@@ -8,7 +8,9 @@ import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.OperationType;
 import com.unboundid.ldap.sdk.RDN;
+import io.usher.node.files.SecretSource;
 import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -116,12 +118,17 @@ public final class TestDirectory implements AutoCloseable {
     }
 
     DirectorySettings settings(URI... servers) {
-        return settings(new DirectorySettings.SearchAccount(SEARCH_ACCOUNT, passwordFile()), servers);
+        return settings(
+                new DirectorySettings.SearchAccount(SEARCH_ACCOUNT, new SecretSource.InFile(passwordFile())), servers);
     }
 
     DirectorySettings settings(DirectorySettings.Access access, URI... servers) {
         return new DirectorySettings(
-                List.of(servers), Optional.of(certificate.authority()), BASE, access, Optional.empty());
+                List.of(servers),
+                Optional.of(new TrustSource.InFile(certificate.authority())),
+                BASE,
+                access,
+                Optional.empty());
     }
 
     @Override

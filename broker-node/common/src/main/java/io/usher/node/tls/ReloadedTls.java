@@ -102,7 +102,7 @@ public final class ReloadedTls {
         }
     }
 
-    private static void take(ReloadedTrust trust, Path file, byte[] pem) throws IOException, GeneralSecurityException {
+    static void take(ReloadedTrust trust, Path file, byte[] pem) throws IOException, GeneralSecurityException {
         PemContents contents = PemContents.of(file, pem);
         X509Certificate[] authorities = contents.certificates().toArray(X509Certificate[]::new);
         trust.take(authorities, Revocations.of(file, contents.revocationLists(), authorities));

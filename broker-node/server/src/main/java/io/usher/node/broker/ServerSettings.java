@@ -18,6 +18,7 @@ import io.usher.node.replication.PeerTlsFiles;
 import io.usher.node.replication.ReplicationSettings;
 import io.usher.node.replication.SnapshotSettings;
 import io.usher.node.replication.StorageSettings;
+import io.usher.node.tls.TrustSource;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,11 @@ public record ServerSettings(
 
     private static OidcSettings oidc(ServerConfig.Oidc oidc) {
         return new OidcSettings(
-                oidc.issuer(), oidc.audience(), oidc.authorities(), oidc.userClaim(), oidc.groupsClaim());
+                oidc.issuer(),
+                oidc.audience(),
+                oidc.authorities().map(TrustSource.InFile::new),
+                oidc.userClaim(),
+                oidc.groupsClaim());
     }
 
     private static Peer peer(PeerBroker peer) {

@@ -39,6 +39,7 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.pki.RevocationList;
+import io.usher.node.tls.TrustSource;
 import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -277,7 +278,11 @@ class TokenDoorTest {
 
         tokens = opened(OidcTokens.start(
                 new OidcSettings(
-                        issuer.uri(), LocalIssuer.AUDIENCE, Optional.of(authorities), "preferred_username", "groups"),
+                        issuer.uri(),
+                        LocalIssuer.AUDIENCE,
+                        Optional.of(new TrustSource.InFile(authorities)),
+                        "preferred_username",
+                        "groups"),
                 Clock.systemUTC()));
         await().until(() -> isKnown(issuer.token("anybody")));
         listPools(plain(), issuer.token("alice", "staff"));

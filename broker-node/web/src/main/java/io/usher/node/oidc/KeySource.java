@@ -2,21 +2,18 @@ package io.usher.node.oidc;
 
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundHttp;
 import io.usher.node.wire.HostNames;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /** Asks an issuer for its discovery document, its keys and more, with bounds on time and size. Blocks; thread-safe. */
 final class KeySource {
@@ -39,7 +36,7 @@ final class KeySource {
         this.settings = settings;
         this.time = time;
         Optional<SSLContext> tls = settings.authorities().isPresent()
-                ? Optional.of(trusting(settings.authorities().get()))
+                ? Optional.of(TrustSource.context(settings.authorities()))
                 : Optional.empty();
         http = new OutboundHttp(tls, time, MAX_BYTES);
     }
@@ -123,16 +120,6 @@ final class KeySource {
                 || ("http".equals(uri.getScheme()) && uri.getHost() != null && HostNames.isLoopback(uri.getHost()));
         if (!isSafe) {
             throw new IOException("expected an https URL (or http on loopback), found " + uri);
-        }
-    }
-
-    private static SSLContext trusting(Path authorities) throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {ReloadedTls.trust(authorities)}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot use the CA certificates in " + authorities + ": " + e.getMessage(), e);
         }
     }
 }

@@ -7,7 +7,6 @@ import com.google.common.hash.Hashing;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.usher.node.files.SecretFile;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -112,8 +111,8 @@ public final class OidcClient {
         this.settings = settings;
         this.provider = new KeySource(settings.tokens(), KeySource.TIME);
         this.userClaims = new UserClaims(settings, provider);
-        if (settings.secretFile().isPresent()) {
-            SecretFile.read(settings.secretFile().get());
+        if (settings.secret().isPresent()) {
+            settings.secret().get().read();
         }
     }
 
@@ -255,8 +254,8 @@ public final class OidcClient {
         form.put("client_id", settings.clientId());
         HttpRequest.Builder request = HttpRequest.newBuilder(required("token_endpoint"))
                 .header("Content-Type", "application/x-www-form-urlencoded");
-        if (settings.secretFile().isPresent()) {
-            String secret = SecretFile.read(settings.secretFile().get());
+        if (settings.secret().isPresent()) {
+            String secret = settings.secret().get().read();
             if (discovery().get("token_endpoint_auth_methods_supported") instanceof List<?> methods
                     && !methods.contains("client_secret_basic")) {
                 form.put("client_secret", secret);

@@ -1,6 +1,6 @@
 package io.usher.node.oidc;
 
-import java.nio.file.Path;
+import io.usher.node.files.SecretSource;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.Optional;
  * A client of an OpenID Connect provider.
  *
  * @param tokens the provider, and how its ID tokens are read; their audience is the id of the client
- * @param secretFile holds the secret of a confidential client; empty for a public one
+ * @param secret of a confidential client; empty for a public one
  * @param scopes what the client asks for beside {@code openid}
  * @param domains domains allowed in user names; a name without a domain is always accepted
  * @param usesUserInfo whether the UserInfo endpoint is asked for what an ID token lacks
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record OidcClientSettings(
         OidcSettings tokens,
-        Optional<Path> secretFile,
+        Optional<SecretSource> secret,
         List<String> scopes,
         List<String> domains,
         boolean usesUserInfo,

@@ -1,7 +1,7 @@
 package io.usher.node.oidc;
 
+import io.usher.node.tls.TrustSource;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param groupsClaim the claim that lists the user's groups
  */
 public record OidcSettings(
-        URI issuer, String audience, Optional<Path> authorities, String userClaim, String groupsClaim) {
+        URI issuer, String audience, Optional<TrustSource> authorities, String userClaim, String groupsClaim) {
 
     /** Returns advice if the URL is that of one of an issuer's endpoints. */
     public static Optional<String> issuerProblem(URI issuer) {

@@ -3,15 +3,13 @@ package io.usher.node.gateway.agentless;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.core.model.pool.PoolId;
 import io.usher.node.config.Address;
-import io.usher.node.files.SecretFile;
 import io.usher.node.gateway.config.ExporterConfig;
-import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -22,7 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 
 /** Requests reports from windows_exporter, over verified TLS. Thread-safe. */
 final class ExporterClient implements AutoCloseable {
@@ -46,13 +43,8 @@ final class ExporterClient implements AutoCloseable {
 
     ExporterClient(ExporterConfig config, Duration timeout) throws IOException {
         this.config = config;
-        try {
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, new TrustManager[] {ReloadedTls.trust(config.ca())}, null);
-            this.http = new OutboundHttp(Optional.of(tls), timeout, MAX_MEBIBYTES << 20);
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot set up TLS for windows_exporter: " + e.getMessage(), e);
-        }
+        SSLContext tls = TrustSource.context(Optional.of(config.ca()));
+        this.http = new OutboundHttp(Optional.of(tls), timeout, MAX_MEBIBYTES << 20);
     }
 
     boolean covers(PoolId pool) {
@@ -86,9 +78,8 @@ final class ExporterClient implements AutoCloseable {
             throw new IOException(host + " is not a valid name for HTTPS; add the host by another name or its address");
         }
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).header("Accept", "text/plain; version=0.0.4");
-        if (config.passwordFile().isPresent()) {
-            String credentials =
-                    config.user() + ":" + SecretFile.read(config.passwordFile().get());
+        if (config.password().isPresent()) {
+            String credentials = config.user() + ":" + config.password().get().read();
             request.header(
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
@@ -100,7 +91,7 @@ final class ExporterClient implements AutoCloseable {
         if (response.status() != 200) {
             String advice = switch (response.status()) {
                 case 400 -> "enable the collectors " + String.join(", ", ExporterReport.COLLECTORS);
-                case 401 -> "check windows-exporter.user and windows-exporter.password-file";
+                case 401 -> "check windows-exporter.user and its password";
                 default -> "expected metrics at /metrics, without a redirect";
             };
             throw new IOException("HTTP status " + response.status() + "; " + advice);

@@ -3,12 +3,11 @@ package io.usher.node.gateway.agentless;
 import com.google.common.hash.Hashing;
 import io.usher.node.config.Address;
 import io.usher.node.nla.HostHandshake;
-import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import io.usher.node.wire.HostNames;
 import io.usher.proto.v1.HostIdentity;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,8 +28,8 @@ final class IdentityProbe {
     private final Optional<TrustManager> authorities;
 
     /** @param ca file of the CAs that issue certificates to hosts */
-    IdentityProbe(Optional<Path> ca) throws IOException {
-        this.authorities = ca.isPresent() ? Optional.of(ReloadedTls.trust(ca.get())) : Optional.empty();
+    IdentityProbe(Optional<TrustSource> ca) throws IOException {
+        this.authorities = ca.isPresent() ? Optional.of(ca.get().load()) : Optional.empty();
     }
 
     /** Returns what the server presents. Blocks. */

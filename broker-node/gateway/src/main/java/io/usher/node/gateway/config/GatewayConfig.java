@@ -4,7 +4,7 @@ import io.usher.core.model.AddressRange;
 import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
 import io.usher.node.telemetry.LogThreshold;
-import java.nio.file.Path;
+import io.usher.node.tls.TrustSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,14 +58,14 @@ public record GatewayConfig(
      * @param listen where the gateway listens
      * @param advertise where clients and other gateways reach it
      * @param agentCheckPort where hosts report their load; empty if they are not asked
-     * @param ca file of the CAs that issue certificates to the hosts
+     * @param ca the CAs that issue certificates to the hosts
      * @param exporter where hosts report their sessions and load; empty if none does
      */
     public record Agentless(
             Address listen,
             Address advertise,
             Optional<Integer> agentCheckPort,
-            Optional<Path> ca,
+            Optional<TrustSource> ca,
             Optional<ExporterConfig> exporter) {}
 
     /**

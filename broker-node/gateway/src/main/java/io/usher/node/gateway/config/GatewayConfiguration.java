@@ -13,6 +13,8 @@ import io.usher.node.config.option.SettingsReader;
 import io.usher.node.config.option.Sources;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.files.SecretFile;
+import io.usher.node.files.SecretSource;
+import io.usher.node.tls.TrustSource;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -149,9 +151,9 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                 .map(pools -> new ExporterConfig(
                         pools,
                         Math.toIntExact(settings.get(GatewayOptions.EXPORTER_PORT)),
-                        settings.get(GatewayOptions.EXPORTER_CA),
+                        new TrustSource.InFile(settings.get(GatewayOptions.EXPORTER_CA)),
                         settings.get(GatewayOptions.EXPORTER_USER),
-                        settings.find(GatewayOptions.EXPORTER_PASSWORD)));
+                        settings.find(GatewayOptions.EXPORTER_PASSWORD).map(SecretSource.InFile::new)));
     }
 
     private static void monitoring(Address listen, Settings settings, ConfigErrors complaints) {
@@ -201,7 +203,7 @@ public final class GatewayConfiguration implements Configuration<GatewayConfig> 
                                 settings.find(GatewayOptions.HOSTS_ADVERTISE).orElse(listen),
                                 settings.find(GatewayOptions.HOSTS_AGENT_CHECK_PORT)
                                         .map(Math::toIntExact),
-                                settings.find(GatewayOptions.HOSTS_CA),
+                                settings.find(GatewayOptions.HOSTS_CA).map(TrustSource.InFile::new),
                                 exporter(settings))),
                 settings.find(GatewayOptions.MONITORING_LISTEN),
                 settings.get(GatewayOptions.LOG_LEVEL));

@@ -8,11 +8,13 @@ import io.usher.node.config.option.Checks;
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.Settings;
+import io.usher.node.files.SecretSource;
 import io.usher.node.gateway.directory.DirectorySettings;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.oidc.OidcClientSettings;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.tls.TrustSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -190,13 +192,13 @@ final class PortalConfiguration {
         return settings.find(PortalOptions.SERVERS)
                 .map(servers -> new DirectorySettings(
                         servers,
-                        settings.find(PortalOptions.DIRECTORY_CA),
+                        settings.find(PortalOptions.DIRECTORY_CA).map(TrustSource.InFile::new),
                         settings.get(PortalOptions.BASE),
                         settings.isGiven(PortalOptions.BIND_AS)
                                 ? new DirectorySettings.DirectBind(settings.get(PortalOptions.BIND_AS))
                                 : new DirectorySettings.SearchAccount(
                                         settings.get(PortalOptions.SEARCH_ACCOUNT),
-                                        settings.get(PortalOptions.SEARCH_PASSWORD)),
+                                        new SecretSource.InFile(settings.get(PortalOptions.SEARCH_PASSWORD))),
                         settings.find(PortalOptions.NAME_ATTRIBUTE)));
     }
 
@@ -206,10 +208,10 @@ final class PortalConfiguration {
                         new OidcSettings(
                                 issuer,
                                 settings.get(PortalOptions.CLIENT_ID),
-                                settings.find(PortalOptions.ISSUER_CA),
+                                settings.find(PortalOptions.ISSUER_CA).map(TrustSource.InFile::new),
                                 settings.get(PortalOptions.USER_CLAIM),
                                 settings.get(PortalOptions.GROUPS_CLAIM)),
-                        settings.find(PortalOptions.CLIENT_SECRET),
+                        settings.find(PortalOptions.CLIENT_SECRET).map(SecretSource.InFile::new),
                         settings.get(PortalOptions.SCOPES),
                         settings.get(PortalOptions.DOMAINS),
                         settings.get(PortalOptions.USER_INFO),

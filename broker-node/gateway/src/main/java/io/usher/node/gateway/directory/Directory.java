@@ -3,12 +3,10 @@ package io.usher.node.gateway.directory;
 import com.google.common.base.Throwables;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
-import io.usher.node.files.SecretFile;
-import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import io.usher.node.wire.Sockets;
 import java.io.IOException;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,20 +52,9 @@ public final class Directory implements AutoCloseable {
         this.settings = settings;
         this.time = time;
         if (settings.access() instanceof DirectorySettings.SearchAccount account) {
-            SecretFile.read(account.passwordFile());
+            account.password().read();
         }
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            TrustManager[] trust = settings.authorities().isPresent()
-                    ? new TrustManager[] {
-                        ReloadedTls.trust(settings.authorities().get())
-                    }
-                    : null;
-            context.init(null, trust, null);
-            tls = context.getSocketFactory();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot set up TLS for the directory: " + e.getMessage(), e);
-        }
+        tls = TrustSource.context(settings.authorities()).getSocketFactory();
     }
 
     /**

@@ -1,7 +1,8 @@
 package io.usher.node.gateway.directory;
 
+import io.usher.node.files.SecretSource;
+import io.usher.node.tls.TrustSource;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,11 @@ import java.util.Optional;
  * @param nameAttribute holds a person's name; empty for sAMAccountName in Active Directory and uid elsewhere
  */
 public record DirectorySettings(
-        List<URI> servers, Optional<Path> authorities, String base, Access access, Optional<String> nameAttribute) {
+        List<URI> servers,
+        Optional<TrustSource> authorities,
+        String base,
+        Access access,
+        Optional<String> nameAttribute) {
 
     public DirectorySettings {
         servers = List.copyOf(servers);
@@ -25,7 +30,7 @@ public record DirectorySettings(
     public sealed interface Access {}
 
     /** An account of the gateway finds the person and the groups. */
-    public record SearchAccount(String name, Path passwordFile) implements Access {}
+    public record SearchAccount(String name, SecretSource password) implements Access {}
 
     /**
      * The person's own account searches.

@@ -8,7 +8,6 @@ import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.RDN;
 import com.unboundid.ldap.sdk.ResultCode;
 import io.usher.core.model.security.NameForm;
-import io.usher.node.files.SecretFile;
 import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
 import io.usher.node.gateway.directory.DirectorySettings.SearchAccount;
 import java.io.IOException;
@@ -159,9 +158,9 @@ final class PasswordCheck {
     private void bindSearchAccount() throws LDAPException, DirectoryException {
         if (settings.access() instanceof SearchAccount account) {
             try {
-                if (server.bind(account.name(), SecretFile.read(account.passwordFile())) != BindOutcome.ACCEPTED) {
+                if (server.bind(account.name(), account.password().read()) != BindOutcome.ACCEPTED) {
                     throw new DirectoryException("the directory rejected the search account " + account.name()
-                            + "; check its name, and its password in " + account.passwordFile());
+                            + "; check its name, and its password in " + account.password().origin());
                 }
             } catch (IOException | DirectoryException e) {
                 // A restriction on the search account must not count against the user.

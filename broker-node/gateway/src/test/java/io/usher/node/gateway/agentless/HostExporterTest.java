@@ -10,12 +10,14 @@ import io.usher.core.model.security.UserDomains;
 import io.usher.node.agent.load.LoadSample;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.ProxiedSessions;
+import io.usher.node.files.SecretSource;
 import io.usher.node.gateway.config.ExporterConfig;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import io.usher.proto.v1.HostCheckResult.Step;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -72,7 +74,12 @@ class HostExporterTest {
                 .await()
                 .actualPort();
         Path password = Files.writeString(folder.resolve("password"), "secret\r\n");
-        config = new ExporterConfig(List.of("windows"), port, folder.resolve("ca.crt"), "usher", Optional.of(password));
+        config = new ExporterConfig(
+                List.of("windows"),
+                port,
+                new TrustSource.InFile(folder.resolve("ca.crt")),
+                "usher",
+                Optional.of(new SecretSource.InFile(password)));
         client = new ExporterClient(config, Duration.ofSeconds(30));
         exporter = new HostExporter(new HostId("win1"), () -> client.read("127.0.0.1"), sessions);
     }
@@ -114,7 +121,7 @@ class HostExporterTest {
         String empty = ExporterOutput.withoutUsers(100);
         assertFallsBack(
                 "enable the collectors", response -> response.setStatusCode(400).end());
-        assertFallsBack("password-file", response -> response.setStatusCode(401).end());
+        assertFallsBack("its password", response -> response.setStatusCode(401).end());
         assertFallsBack(
                 "status 302",
                 response -> response.setStatusCode(302)

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.usher.node.config.option.Loaded;
 import io.usher.node.config.option.MachineChecks;
 import io.usher.node.config.option.Sources;
+import io.usher.node.files.SecretSource;
+import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +46,12 @@ class ExporterConfigTest {
                 """.formatted(file, file));
 
         assertThat(loaded.config().agentless().orElseThrow().exporter())
-                .contains(new ExporterConfig(List.of("windows"), 9182, file, "usher", Optional.of(file)));
+                .contains(new ExporterConfig(
+                        List.of("windows"),
+                        9182,
+                        new TrustSource.InFile(file),
+                        "usher",
+                        Optional.of(new SecretSource.InFile(file))));
         assertThatThrownBy(() ->
                         MachineChecks.require(new GatewayConfiguration(), List.of(loaded.settings()), Instant.now()))
                 .hasMessageContainingAll("windows-exporter.ca: ", "windows-exporter.password-file: expected one line");
