@@ -22,6 +22,10 @@ public final class NlaClient {
         return exchange.isKerberosIn(domain.realm());
     }
 
+    public WindowsDomain domain() {
+        return domain;
+    }
+
     /** Returns the account of DOMAIN\name, name@domain or a plain name. */
     public WindowsAccount account(String user) {
         return domain.account(user);
