@@ -19,8 +19,9 @@ public record RegisterGateway(GatewayId id, GatewayProfile profile, boolean stop
 
     @Override
     public FeatureLevel needs() {
-        return profile.virtualIp().isPresent() || !profile.sections().isEmpty()
-                ? FeatureLevel.SHARED_ADDRESS
-                : FeatureLevel.SECURITY;
+        if (!profile.sections().isEmpty()) {
+            return FeatureLevel.SITE_CONFIG;
+        }
+        return profile.virtualIp().isPresent() ? FeatureLevel.SHARED_ADDRESS : FeatureLevel.SECURITY;
     }
 }

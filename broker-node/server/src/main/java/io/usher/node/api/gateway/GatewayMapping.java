@@ -40,12 +40,15 @@ final class GatewayMapping {
     private GatewayMapping() {}
 
     /** A gateway that has joined can report only for itself, so it cannot hide that another one is down. */
+    static GatewayId id(String name, Identity caller) {
+        boolean hasJoined = caller.names().contains(JoinPurpose.GATEWAY.unit());
+        return hasJoined ? new GatewayId(caller.user()) : Names.gateway(name);
+    }
+
     static RegisterGateway toCommand(RegisterGatewayRequest request, Identity caller, FeatureLevel level) {
         io.usher.proto.v1.Gateway given = request.getGateway();
-        boolean hasJoined = caller.names().contains(JoinPurpose.GATEWAY.unit());
         FieldChecks checks = new FieldChecks();
-        Supplier<GatewayId> id = checks.check(
-                "gateway.name", () -> hasJoined ? new GatewayId(caller.user()) : Names.gateway(given.getName()));
+        Supplier<GatewayId> id = checks.check("gateway.name", () -> id(given.getName(), caller));
         Supplier<GatewayProfile> profile = checks.check(
                 "gateway",
                 () -> new GatewayProfile(
@@ -59,7 +62,7 @@ final class GatewayMapping {
                                 ? Optional.of(toCore(given.getVirtualIp()))
                                 : Optional.empty(),
                         given.getSectionsList().stream()
-                                .filter(status -> level.covers(FeatureLevel.SHARED_ADDRESS))
+                                .filter(status -> level.covers(FeatureLevel.SITE_CONFIG))
                                 .map(GatewayMapping::toCore)
                                 .toList()));
         return checks.result(() -> new RegisterGateway(id.get(), profile.get(), request.getStopping()));

@@ -28,10 +28,14 @@ public final class GatewayWarnings {
             for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
                 warnings.add(expiry(gateway, certificate, view.now()));
             }
-            gateway.profile().sections().stream()
+            GatewaySections.statuses(view, gateway).stream()
                     .filter(status -> gateway.isUp() && !status.problem().isEmpty())
                     .forEach(status -> warnings.add("gateway " + gateway.id() + " cannot apply the site's "
                             + status.section() + " settings: " + status.problem()));
+        }
+        if (GatewaySections.lacksSignIn(view)) {
+            warnings.add("no sign-in method is enabled; set a directory or an identity provider, or run"
+                    + " 'usher site config unset sign-in.host-accounts'");
         }
         warnings.addAll(SharedAddressStatus.of(view).warnings());
         return warnings;

@@ -1,0 +1,72 @@
+package io.usher.node.api.gateway;
+
+import io.usher.core.model.broker.SiteConfig;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.SectionStatus;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.configstore.ConfigStore;
+import io.usher.node.siteconfig.ConfigSection;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.DirectorySection;
+import io.usher.node.siteconfig.section.HostAccountsSection;
+import io.usher.node.siteconfig.section.OidcSection;
+import io.usher.node.siteconfig.section.SiteSections;
+import io.usher.proto.v1.SiteConfigMachine;
+import io.usher.proto.v1.SiteConfigMachine.State;
+import java.util.List;
+
+/** Finds out from their reports which gateways follow which sections of the site's configuration. */
+final class GatewaySections {
+    private GatewaySections() {}
+
+    /** Returns the running gateways that take a section from the site. */
+    static List<String> followers(BrokerView view, ConfigSection section) {
+        return view.security().gateways().stream()
+                .filter(Gateway::isUp)
+                .filter(gateway -> gateway.profile().sections().stream()
+                        .anyMatch(status -> status.section().equals(section.id()) && !status.overridden()))
+                .map(gateway -> Names.of(gateway.id()))
+                .toList();
+    }
+
+    /** Returns the gateways that override a section, and the running ones that cannot apply one. */
+    static List<SiteConfigMachine> exceptions(BrokerView view) {
+        return view.security().gateways().stream()
+                .flatMap(gateway -> statuses(view, gateway).stream()
+                        .filter(status -> status.overridden() || (gateway.isUp() && !status.problem().isEmpty()))
+                        .map(status -> SiteConfigMachine.newBuilder()
+                                .setMachine(Names.of(gateway.id()))
+                                .setSection(status.section())
+                                .setState(status.overridden() ? State.STATE_OVERRIDDEN : State.STATE_FAILED)
+                                .setDetail(status.overridden() ? "gateway.yaml" : status.problem())
+                                .build()))
+                .toList();
+    }
+
+    /** A gateway of an earlier release reports no section, and ignores all that are set. */
+    static List<SectionStatus> statuses(BrokerView view, Gateway gateway) {
+        if (!gateway.profile().sections().isEmpty()) {
+            return gateway.profile().sections();
+        }
+        boolean hasPortal = !gateway.profile().portalAddress().isEmpty();
+        return SiteSections.CATALOG.sections().stream()
+                .filter(section -> section.readers().contains(ConfigSection.Reader.GATEWAYS)
+                        || (hasPortal && section.readers().contains(ConfigSection.Reader.PORTALS)))
+                .filter(section -> isSet(view.config(), section))
+                .map(section -> new SectionStatus(section.id(), false, "its version reads only its file; upgrade it"))
+                .toList();
+    }
+
+    static boolean isSet(SiteConfig config, ConfigSection section) {
+        return section.keys().stream().anyMatch(key -> config.find(key.name()).isPresent());
+    }
+
+    /** Whether the site has turned off every way for users to sign in. */
+    static boolean lacksSignIn(BrokerView view) {
+        ConfigValues hosts = ConfigStore.withoutSecrets(view, new HostAccountsSection());
+        return !hosts.find(HostAccountsSection.ENABLED).orElse(true)
+                && !isSet(view.config(), new DirectorySection())
+                && !isSet(view.config(), new OidcSection());
+    }
+}
