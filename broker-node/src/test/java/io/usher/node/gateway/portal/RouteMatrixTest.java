@@ -15,6 +15,7 @@ import io.usher.core.command.ReportInventory;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.portal.RawRequest.Response;
+import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.wire.FreePorts;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -112,10 +113,12 @@ class RouteMatrixTest {
 
     private Portal open(Duration requestTimeout) throws IOException {
         PrometheusRegistry metrics = new PrometheusRegistry();
+        SiteFollower follower = new SiteFollower(site.client, "g1");
         return Portal.open(
                 site.gateway("portal: {listen: '127.0.0.1:" + FreePorts.next(1) + "'}")
                         .portal()
                         .orElseThrow(),
+                follower,
                 new Assigner(site.client, "g1", SessionReachability.ALWAYS, new LogonReports(site.client, metrics)),
                 metrics,
                 requestTimeout);

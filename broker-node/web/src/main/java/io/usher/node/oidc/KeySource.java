@@ -63,15 +63,23 @@ final class KeySource {
 
     /** Fetches the discovery document. */
     Map<String, Object> discover() throws IOException, InterruptedException, ParseException {
+        Map<String, Object> document = uncheckedDocument();
+        requireIssuer(document);
+        return document;
+    }
+
+    Map<String, Object> uncheckedDocument() throws IOException, InterruptedException, ParseException {
         String base = settings.issuer().toString();
         String path = base.endsWith("/") ? base : base + "/";
-        Map<String, Object> document =
-                JSONObjectUtils.parse(get(URI.create(path + ".well-known/openid-configuration")));
+        return JSONObjectUtils.parse(get(URI.create(path + ".well-known/openid-configuration")));
+    }
+
+    void requireIssuer(Map<String, Object> document) throws IOException, ParseException {
+        String base = settings.issuer().toString();
         String issuer = JSONObjectUtils.getString(document, "issuer");
         if (!base.equals(issuer)) {
             throw new IOException("expected the issuer " + base + ", but the discovery document has " + issuer);
         }
-        return document;
     }
 
     /** Fetches the keys that a discovery document names. */

@@ -249,7 +249,7 @@ public final class OidcClient {
     }
 
     /** Asks the token endpoint, as this client. */
-    private KeySource.Answer post(Map<String, String> grant) throws IOException, InterruptedException, ParseException {
+    KeySource.Answer post(Map<String, String> grant) throws IOException, InterruptedException, ParseException {
         Map<String, String> form = new LinkedHashMap<>(grant);
         form.put("client_id", settings.clientId());
         HttpRequest.Builder request = HttpRequest.newBuilder(required("token_endpoint"))
@@ -305,7 +305,7 @@ public final class OidcClient {
         }
     }
 
-    private URI required(String name) throws IOException, InterruptedException, ParseException {
+    URI required(String name) throws IOException, InterruptedException, ParseException {
         return endpoint(name).orElseThrow(() -> new IOException("the discovery document has no " + name));
     }
 
@@ -344,7 +344,7 @@ public final class OidcClient {
     }
 
     /** The text comes from outside and goes to the log. */
-    private static String error(Map<String, ?> answer) {
+    static String error(Map<String, ?> answer) {
         String text = Stream.of("error", "error_description")
                 .filter(answer::containsKey)
                 .map(name -> String.valueOf(answer.get(name)).replaceAll("[^ -~]", " "))
@@ -360,7 +360,7 @@ public final class OidcClient {
         return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String random() {
+    static String random() {
         byte[] bytes = new byte[RANDOM_BYTES];
         RANDOM.nextBytes(bytes);
         return Base64URL.encode(bytes).toString();

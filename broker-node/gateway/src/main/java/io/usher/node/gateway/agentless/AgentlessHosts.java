@@ -7,7 +7,6 @@ import io.usher.node.agent.AgentThreads;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.ExporterConfig;
-import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.process.KernelBootClock;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
@@ -17,6 +16,7 @@ import io.usher.node.rdp.Routing;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.ticket.TicketCodec;
 import io.usher.node.ticket.TicketDecoding;
+import io.usher.node.tls.TrustSource;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import java.io.IOException;
@@ -53,15 +53,19 @@ public final class AgentlessHosts implements AutoCloseable {
     private static final int AGENTS_PER_CONNECTION = 50;
 
     private final Settings settings;
-    private final AgentThreads threads = AgentThreads.start();
+    private final AgentThreads threads;
     private final KernelBootClock clock = new KernelBootClock();
     private final List<BrokerConnections> connections = new ArrayList<>();
     private final Map<Fingerprint, ProxiedHost> served = new ConcurrentHashMap<>();
     private final AgentlessHostQuery query;
     private final SiteClient brokers;
     private final PeerGateways peers;
-    private final IdentityProbe identities;
-    private final Optional<ExporterClient> exporters;
+    private final IdentityProbe identities = new IdentityProbe();
+    private final PrometheusRegistry registry;
+    private final ExporterMetrics metrics = new ExporterMetrics(served.values());
+    private volatile Optional<ExporterClient> exporters = Optional.empty();
+    private Optional<Integer> agentCheckPort = Optional.empty();
+    private boolean isStarted;
     private final Set<HostId> probing = new HashSet<>();
     private boolean isListing;
     private final RdpListener listener;
@@ -74,29 +78,35 @@ public final class AgentlessHosts implements AutoCloseable {
     /**
      * The settings of this part of a gateway.
      *
-     * @param place where users connect
+     * @param listen where users connect
+     * @param advertise where clients and other gateways reach that
      * @param brokers addresses of brokers, host:port
      * @param security how the gateway authenticates to them
      * @param accepted which clients are accepted
      */
     public record Settings(
-            GatewayConfig.Agentless place, List<String> brokers, BrokerSecurity security, AcceptedClients accepted) {
+            Address listen,
+            Address advertise,
+            List<String> brokers,
+            BrokerSecurity security,
+            AcceptedClients accepted) {
         public Settings {
             brokers = List.copyOf(brokers);
         }
     }
 
-    private AgentlessHosts(Settings settings, SiteClient brokers) throws IOException {
+    /**
+     * Opens the listener.
+     *
+     * @throws IOException if the address cannot be listened on
+     */
+    public AgentlessHosts(Settings settings, SiteClient brokers, PrometheusRegistry registry) throws IOException {
         this.settings = settings;
         this.query = new AgentlessHostQuery(brokers);
         this.brokers = brokers;
-        this.identities = new IdentityProbe(settings.place().ca());
-        Optional<ExporterConfig> exporter = settings.place().exporter();
-        this.exporters = exporter.isPresent()
-                ? Optional.of(new ExporterClient(exporter.get(), ExporterClient.TIMEOUT))
-                : Optional.empty();
-        this.peers = new PeerGateways(brokers, settings.place().advertise().toString(), TAKEOVER_TIMEOUT);
-        Address listen = settings.place().listen();
+        this.registry = registry;
+        this.peers = new PeerGateways(brokers, settings.advertise().toString(), TAKEOVER_TIMEOUT);
+        Address listen = settings.listen();
         ListenerSettings.Limits limits = ListenerSettings.Limits.DEFAULT;
         this.listener = RdpListener.open(
                 new InetSocketAddress(listen.host(), listen.port()),
@@ -104,20 +114,43 @@ public final class AgentlessHosts implements AutoCloseable {
                 limits,
                 limits.waiting(),
                 this::direct);
+        this.threads = AgentThreads.start();
     }
 
-    /**
-     * Starts polling for agentless hosts.
-     *
-     * @throws IOException if the address cannot be listened on
-     */
-    public static AgentlessHosts start(Settings settings, SiteClient brokers, PrometheusRegistry registry)
-            throws IOException {
-        AgentlessHosts hosts = new AgentlessHosts(settings, brokers);
-        new ExporterMetrics(hosts.served.values()).register(registry);
-        hosts.repeat(hosts::look, LOOK);
-        hosts.repeat(hosts::watchPeers, PEER_INTERVAL);
-        return hosts;
+    /** Starts polling for agentless hosts. Only one instance of a gateway may be started at a time. */
+    public void start() {
+        metrics.register(registry);
+        isStarted = true;
+        repeat(this::look, LOOK);
+        repeat(this::watchPeers, PEER_INTERVAL);
+    }
+
+    /** Returns where it listens. */
+    public Address address() {
+        return settings.listen();
+    }
+
+    /** Sets the port of the hosts' agent checks, and the CAs of their certificates. Connections stay open. */
+    public void setChecks(Optional<Integer> port, Optional<TrustSource> ca) throws IOException {
+        identities.trust(ca);
+        timer.execute(() -> {
+            if (!port.equals(agentCheckPort)) {
+                agentCheckPort = port;
+                served.values().forEach(host -> host.setAgentCheck(port));
+            }
+        });
+    }
+
+    /** Sets how windows_exporter is read. Connections stay open. */
+    public void setExporter(Optional<ExporterConfig> config) throws IOException {
+        Optional<ExporterClient> next = config.isPresent()
+                ? Optional.of(new ExporterClient(config.get(), ExporterClient.TIMEOUT))
+                : Optional.empty();
+        timer.execute(() -> {
+            served.values().forEach(host -> host.setExporter(next));
+            exporters.ifPresent(ExporterClient::close);
+            exporters = next;
+        });
     }
 
     /** Returns what lets reconnects wait for the takeover of their host. */
@@ -210,13 +243,9 @@ public final class AgentlessHosts implements AutoCloseable {
                     host,
                     new IdentityCheck(host, identities, brokers, clock),
                     new ProxiedHost.CommandEnvironment(
-                            settings.place().advertise().toString(),
-                            settings.place().agentCheckPort(),
-                            exporters,
-                            settings.brokers(),
-                            connection(),
-                            threads,
-                            clock));
+                            settings.advertise().toString(), settings.brokers(), connection(), threads, clock));
+            begun.setAgentCheck(agentCheckPort);
+            begun.setExporter(exporters);
             served.put(ProxiedHost.fingerprint(host), begun);
             // Another broker may have failed together with the previous gateway; this one has just answered.
             begun.start(brokers.preferredBroker());
@@ -236,6 +265,9 @@ public final class AgentlessHosts implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isStarted) {
+            metrics.unregister(registry);
+        }
         timer.shutdownNow();
         peers.close();
         listener.close();

@@ -24,4 +24,8 @@ final class ExporterMetrics {
     void register(PrometheusRegistry registry) {
         registry.register(up);
     }
+
+    void unregister(PrometheusRegistry registry) {
+        registry.unregister(up);
+    }
 }

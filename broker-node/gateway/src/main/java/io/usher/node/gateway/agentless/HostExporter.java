@@ -36,6 +36,7 @@ final class HostExporter {
     private int cpuPermille;
     private int failures;
     private int unmatched;
+    private boolean isStopped;
 
     HostExporter(HostId host, Supplier<CompletableFuture<ExporterReport>> reader, ProxiedSessions sessions) {
         this.host = host;
@@ -58,6 +59,9 @@ final class HostExporter {
     }
 
     private synchronized void apply(ExporterReport report, Instant asOf, NameForm names) {
+        if (isStopped) {
+            return;
+        }
         unmatched = sessions.reconcile(new LoggedOnUsers(report.users(), asOf), names);
         if (latest.isEmpty()) {
             LOG.info("reading sessions and load of host={} from windows_exporter", host);
@@ -80,6 +84,12 @@ final class HostExporter {
             latest = Optional.empty();
             sessions.fallBackToEstimate();
         }
+    }
+
+    /** Returns to estimates, and ignores a report that is still under way. */
+    synchronized void stop() {
+        isStopped = true;
+        sessions.fallBackToEstimate();
     }
 
     HostId host() {

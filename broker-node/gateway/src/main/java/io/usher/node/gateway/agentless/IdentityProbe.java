@@ -25,10 +25,10 @@ final class IdentityProbe {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityProbe.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final Optional<TrustManager> authorities;
+    private volatile Optional<TrustManager> authorities = Optional.empty();
 
-    /** @param ca file of the CAs that issue certificates to hosts */
-    IdentityProbe(Optional<TrustSource> ca) throws IOException {
+    /** Sets the CAs that issue certificates to hosts. */
+    void trust(Optional<TrustSource> ca) throws IOException {
         this.authorities = ca.isPresent() ? Optional.of(ca.get().load()) : Optional.empty();
     }
 
@@ -39,10 +39,11 @@ final class IdentityProbe {
 
     /** Returns whether a CA has issued this certificate for the server's name. Blocks. */
     boolean isIssuedByCa(Address server, HostIdentity identity) throws IOException {
+        Optional<TrustManager> present = authorities;
         try {
-            return authorities.isPresent()
+            return present.isPresent()
                     && !identity.getCertificateSha256().isEmpty()
-                    && connect(server, authorities.get()).equals(identity);
+                    && connect(server, present.get()).equals(identity);
         } catch (SSLException e) {
             LOG.info("agentless-hosts.ca does not prove the certificate of {}: {}", server, e.getMessage());
             return false;

@@ -153,6 +153,7 @@ final class PeerGateways implements SessionReachability, AutoCloseable {
 
     @Override
     public void close() {
+        endpoints = Map.of();
         threads.shutdownNow();
     }
 }

@@ -59,8 +59,8 @@ final class ProxiedHost implements AutoCloseable {
 
     private final ListedHost listed;
     private final ProxiedSessions sessions = new ProxiedSessions(Clock.systemUTC());
-    private final Optional<AgentCheck> agentCheck;
-    private final Optional<HostExporter> exporter;
+    private volatile Optional<AgentCheck> agentCheck = Optional.empty();
+    private volatile Optional<HostExporter> exporter = Optional.empty();
     private final Agent agent;
     private final HostRouter router;
     private final AtomicInteger silences = new AtomicInteger();
@@ -76,12 +76,9 @@ final class ProxiedHost implements AutoCloseable {
      * What all proxied hosts share.
      *
      * @param endpoint where its users connect, host:port
-     * @param agentCheckPort where hosts report their load; empty if they are not asked
      */
     record CommandEnvironment(
             String endpoint,
-            Optional<Integer> agentCheckPort,
-            Optional<ExporterClient> exporters,
             List<String> brokers,
             BrokerConnections connections,
             AgentThreads threads,
@@ -104,13 +101,6 @@ final class ProxiedHost implements AutoCloseable {
         Address server = Address.parse(listed.address());
         LogonAnswers logons = LogonAnswers.withoutAccounts(
                 new SessionHostCertificate(server.host(), server.port(), surroundings.clock()));
-        this.agentCheck = surroundings
-                .agentCheckPort()
-                .map(port -> new AgentCheck(InetSocketAddress.createUnresolved(server.host(), port)));
-        this.exporter = surroundings
-                .exporters()
-                .filter(client -> client.covers(listed.pool()))
-                .map(client -> new HostExporter(listed.id(), () -> client.read(server.host()), sessions));
         this.agent = new Agent(
                 settings,
                 new Agent.Parts(
@@ -127,6 +117,20 @@ final class ProxiedHost implements AutoCloseable {
                 surroundings.threads());
         this.router = new HostRouter(
                 unresolved(listed), new HostAdmission(agent, sessions, identity, portalLogons::remove), TIMEOUT);
+    }
+
+    /** Sets where the host reports its load; empty if it is not asked. */
+    void setAgentCheck(Optional<Integer> port) {
+        String host = Address.parse(listed.address()).host();
+        agentCheck = port.map(number -> new AgentCheck(InetSocketAddress.createUnresolved(host, number)));
+    }
+
+    void setExporter(Optional<ExporterClient> exporters) {
+        String host = Address.parse(listed.address()).host();
+        exporter.ifPresent(HostExporter::stop);
+        exporter = exporters
+                .filter(client -> client.covers(listed.pool()))
+                .map(client -> new HostExporter(listed.id(), () -> client.read(host), sessions));
     }
 
     private LoadSample load() {

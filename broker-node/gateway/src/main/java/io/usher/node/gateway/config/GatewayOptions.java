@@ -6,6 +6,8 @@ import io.usher.node.config.option.ClientTlsOptions;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
+import io.usher.node.siteconfig.section.AgentlessSection;
+import io.usher.node.siteconfig.section.ExporterSection;
 import io.usher.node.telemetry.LogThreshold;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,12 +85,7 @@ final class GatewayOptions {
             "gateway1.example:3391",
             "Address at which clients and other gateways reach agentless-hosts.listen, if it differs.");
 
-    static final Option<Long> HOSTS_AGENT_CHECK_PORT = Option.optional(
-            "agentless-hosts.check-port",
-            OptionTypes.number(1, 65_535),
-            "3333",
-            "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",
-            "host that does not answer there, only its sessions count.");
+    static final Option<Long> HOSTS_AGENT_CHECK_PORT = AgentlessSection.CHECK_PORT.option();
 
     static final Option<Path> HOSTS_CA = Option.optional(
             "agentless-hosts.ca",
@@ -97,24 +94,14 @@ final class GatewayOptions {
             "CA certificates (PEM). A new certificate that one of them has issued for the name of an",
             "agentless host needs no 'usher host trust'. Counts only on a gateway with the role portal.");
 
-    static final Option<List<String>> EXPORTER_POOLS = Option.optional(
-            "windows-exporter.pools",
-            new ListType<>(OptionTypes.IDENTIFIER_TEXT),
-            "[windows]",
-            "Pools whose agentless hosts report their sessions and load with windows_exporter. It needs",
-            "HTTPS and the collectors cpu, memory and terminal_services.");
-    static final Option<Long> EXPORTER_PORT = Option.withDefault(
-            "windows-exporter.port", OptionTypes.number(1, 65_535), 9182L, "Port of windows_exporter on the hosts.");
+    static final Option<List<String>> EXPORTER_POOLS = ExporterSection.POOLS.option();
+    static final Option<Long> EXPORTER_PORT = ExporterSection.PORT.option();
     static final Option<Path> EXPORTER_CA = Option.optional(
             "windows-exporter.ca",
             OptionTypes.FILE,
             "/etc/usher/corp-ca.crt",
             "CA certificates (PEM) that verify windows_exporter. Required with windows-exporter.pools.");
-    static final Option<String> EXPORTER_USER = Option.withDefault(
-            "windows-exporter.user",
-            OptionTypes.text("NAME", "a user name without a colon", name -> !name.isBlank() && !name.contains(":")),
-            "usher",
-            "User name for the basic authentication of windows_exporter.");
+    static final Option<String> EXPORTER_USER = ExporterSection.USER.option();
     static final Option<Path> EXPORTER_PASSWORD = Option.optional(
             "windows-exporter.password-file",
             OptionTypes.FILE,

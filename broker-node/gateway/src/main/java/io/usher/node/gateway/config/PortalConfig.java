@@ -17,13 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The portal of a gateway. At least one sign-in method is enabled.
+ * The portal of a gateway.
  *
  * @param listen where browsers connect
  * @param tls what it presents to browsers; empty for plain HTTP, which is on loopback
  * @param proxies the reverse proxies in front of it
  * @param rdpFiles where its .rdp files lead
  * @param resource the resource for RDP clients that connect to the same port; empty if they are refused
+ * @param setsSignIn whether the next three take precedence over the site's sign-in settings
  * @param hostAccounts whether people sign in with the accounts that they have on the hosts
  * @param directory checks names and passwords; empty for none
  * @param oidc signs people in with OpenID Connect; empty for none
@@ -35,6 +36,7 @@ public record PortalConfig(
         Proxies proxies,
         RdpFiles rdpFiles,
         Optional<String> resource,
+        boolean setsSignIn,
         boolean hostAccounts,
         Optional<DirectorySettings> directory,
         Optional<OidcClientSettings> oidc,

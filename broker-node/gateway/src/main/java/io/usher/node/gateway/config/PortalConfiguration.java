@@ -158,6 +158,7 @@ final class PortalConfiguration {
                                 settings.find(PortalOptions.PUBLIC_URL)),
                         settings.find(PortalOptions.RDP_FILES).orElse(PortalConfig.RdpFiles.GATEWAY),
                         settings.find(PortalOptions.RESOURCE),
+                        settings.isGiven(PortalOptions.HOST_ACCOUNTS) || hasOtherWay(),
                         settings.find(PortalOptions.HOST_ACCOUNTS).orElse(!hasOtherWay()),
                         directory(),
                         oidc(),

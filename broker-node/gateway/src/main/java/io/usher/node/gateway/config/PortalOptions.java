@@ -8,7 +8,10 @@ import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
 import io.usher.node.gateway.directory.DirectorySyntax;
-import io.usher.node.nla.WindowsDomain;
+import io.usher.node.siteconfig.section.DirectorySection;
+import io.usher.node.siteconfig.section.HostAccountsSection;
+import io.usher.node.siteconfig.section.OidcSection;
+import io.usher.node.siteconfig.section.WindowsSection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,20 +87,9 @@ final class PortalOptions {
             "/etc/usher/acme-ca.crt",
             "CA certificates for verifying the ACME directory (PEM). Default: the JDK's trust store.");
 
-    static final Option<Boolean> HOST_ACCOUNTS = Option.optional(
-            "sign-in.host-accounts",
-            OptionTypes.BOOLEAN,
-            "true",
-            "Whether users can sign in with their accounts on the session hosts, verified through PAM.",
-            "Default: true if neither a directory nor OpenID Connect is configured.");
+    static final Option<Boolean> HOST_ACCOUNTS = HostAccountsSection.ENABLED.option();
 
-    static final Option<List<URI>> SERVERS = Option.optional(
-            "sign-in.directory.servers",
-            new ListType<>(
-                    OptionTypes.uri("ldaps://HOST or ldap://HOST, with or without a port", DirectorySyntax::isServer)),
-            "['ldaps://dc1.corp.example', 'ldaps://dc2.corp.example']",
-            "LDAP or Active Directory servers that verify passwords. If one does not respond, the",
-            "gateway tries the next. With ldap://, StartTLS is required.");
+    static final Option<List<URI>> SERVERS = DirectorySection.SERVERS.option();
     static final Option<Path> DIRECTORY_CA = Option.optional(
             "sign-in.directory.ca",
             OptionTypes.FILE,
@@ -108,12 +100,7 @@ final class PortalOptions {
             OptionTypes.text("DN", "a distinguished name, such as dc=corp,dc=example", DirectorySyntax::isName),
             "'dc=corp,dc=example'",
             "Base DN for user and group searches. Required if sign-in.directory.servers is set.");
-    static final Option<String> SEARCH_ACCOUNT = Option.optional(
-            "sign-in.directory.account",
-            OptionTypes.NAME,
-            "'usher@corp.example'",
-            "Service account for user and group searches: a distinguished name or, in Active Directory,",
-            "NAME@DOMAIN. It needs only read access. Set either this or bind-as.");
+    static final Option<String> SEARCH_ACCOUNT = DirectorySection.ACCOUNT.option();
     static final Option<Path> SEARCH_PASSWORD = Option.optional(
             "sign-in.directory.password-file",
             OptionTypes.FILE,
@@ -128,23 +115,10 @@ final class PortalOptions {
             "'{user}@corp.example'",
             "Bind name template for binding as the user instead of with a search account, such as",
             "'uid={user},ou=people,dc=corp,dc=example'. Users must be able to read their own groups.");
-    static final Option<String> NAME_ATTRIBUTE = Option.optional(
-            "sign-in.directory.attribute",
-            OptionTypes.text("ATTRIBUTE", "the name of an attribute, such as uid", DirectorySyntax::isAttribute),
-            "uid",
-            "Attribute that holds the user's account name on the hosts. Default: sAMAccountName in",
-            "Active Directory, uid elsewhere.");
+    static final Option<String> NAME_ATTRIBUTE = DirectorySection.ATTRIBUTE.option();
 
-    static final Option<URI> ISSUER = Option.optional(
-            "sign-in.oidc.issuer",
-            OptionTypes.ISSUER,
-            "https://login.example/realms/staff",
-            "Issuer URL of the OpenID Connect provider. It must match the tokens' iss claim exactly.");
-    static final Option<String> CLIENT_ID = Option.optional(
-            "sign-in.oidc.client-id",
-            OptionTypes.NAME,
-            "usher-portal",
-            "Client ID of the portal at the provider. Required if sign-in.oidc.issuer is set.");
+    static final Option<URI> ISSUER = OidcSection.ISSUER.option();
+    static final Option<String> CLIENT_ID = OidcSection.CLIENT_ID.option();
     static final Option<Path> CLIENT_SECRET = Option.optional(
             "sign-in.oidc.client-secret-file",
             OptionTypes.FILE,
@@ -155,62 +129,18 @@ final class PortalOptions {
             OptionTypes.FILE,
             "/etc/usher/issuer-ca.crt",
             "CA certificates for verifying the provider (PEM). Default: the JDK's trust store.");
-    static final Option<List<String>> SCOPES = Option.implied(
-            "sign-in.oidc.scopes",
-            new ListType<>(OptionTypes.text(
-                    "SCOPE", "one scope, without spaces", text -> text.matches("[!#-\\[\\]-~]{1,200}"))),
-            List.of("profile"),
-            "Scopes to request in addition to openid. Some providers also need 'groups'.");
-    static final Option<String> USER_CLAIM = Option.implied(
-            "sign-in.oidc.user-claim",
-            OptionTypes.NAME,
-            "preferred_username",
-            "Claim that holds the user's account name on the hosts. Users must not be able to",
-            "change it.");
-    static final Option<String> WINDOWS_CLAIM = Option.optional(
-            "sign-in.oidc.windows-claim",
-            OptionTypes.NAME,
-            "upn",
-            "Claim that holds the user's account on Windows hosts, with or without a domain. Users",
-            "must not be able to change it. Default: the user claim.");
-    static final Option<List<String>> DOMAINS = Option.implied(
-            "sign-in.oidc.domains",
-            new ListType<>(OptionTypes.text(
-                    "DOMAIN", "a domain, such as corp.example", text -> text.matches("[^\\s@\\\\]{1,253}"))),
-            List.of(),
-            "Domains allowed in user names from the provider. Other domains are refused; otherwise",
-            "a guest vera@partner.example would get the desktop and roles of the user vera.");
-    static final Option<String> GROUPS_CLAIM = Option.implied(
-            "sign-in.oidc.groups-claim",
-            OptionTypes.NAME,
-            "groups",
-            "Claim that lists the user's groups, or a path to it, such as realm_access.roles.");
-    static final Option<Boolean> USER_INFO = Option.implied(
-            "sign-in.oidc.userinfo",
-            OptionTypes.BOOLEAN,
-            true,
-            "Whether to query the provider's UserInfo endpoint if the ID token lacks the name or the",
-            "groups. Set it to false for AD FS.");
+    static final Option<List<String>> SCOPES = OidcSection.SCOPES.option();
+    static final Option<String> USER_CLAIM = OidcSection.USER_CLAIM.option();
+    static final Option<String> WINDOWS_CLAIM = OidcSection.WINDOWS_CLAIM.option();
+    static final Option<List<String>> DOMAINS = OidcSection.DOMAINS.option();
+    static final Option<String> GROUPS_CLAIM = OidcSection.GROUPS_CLAIM.option();
+    static final Option<Boolean> USER_INFO = OidcSection.USER_INFO.option();
 
-    static final Option<String> WINDOWS_DOMAIN = Option.optional(
-            "windows.domain",
-            OptionTypes.text("DOMAIN", "a domain, such as corp.example or CORP", WindowsDomain::isName),
-            "corp.example",
-            "Windows domain of users whose names have none, at hosts that require NLA. Kerberos needs",
-            "its DNS name; a NetBIOS name allows only NTLM. Default: the hosts' local accounts.");
+    static final Option<String> WINDOWS_DOMAIN = WindowsSection.DOMAIN.option();
 
-    static final Option<String> NETBIOS_NAME = Option.optional(
-            "windows.netbios-name",
-            OptionTypes.text("NAME", "a name of up to 15 characters, such as ACME", WindowsDomain::isNetbiosName),
-            "ACME",
-            "NetBIOS name of windows.domain, so that accounts written with it use Kerberos. Default:",
-            "the first label of windows.domain.");
+    static final Option<String> NETBIOS_NAME = WindowsSection.NETBIOS_NAME.option();
 
-    static final Option<List<String>> DOMAIN_CONTROLLERS = Option.optional(
-            "windows.domain-controllers",
-            new ListType<>(OptionTypes.text("HOST", "a host name or an IP address", WindowsDomain::isController)),
-            "['dc1.corp.example', 'dc2.corp.example']",
-            "Kerberos servers of windows.domain, at TCP port 88. Default: those in its DNS SRV records.");
+    static final Option<List<String>> DOMAIN_CONTROLLERS = WindowsSection.CONTROLLERS.option();
 
     static final List<Option<?>> ALL = List.of(
             LISTEN,

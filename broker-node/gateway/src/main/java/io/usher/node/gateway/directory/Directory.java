@@ -26,7 +26,7 @@ public final class Directory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Directory.class);
 
     /** Time limit of a check on one server. Large forests take seconds to follow nested groups. */
-    private static final Duration TIME = Duration.ofSeconds(10);
+    static final Duration TIME = Duration.ofSeconds(10);
 
     private static final int MAX_TYPED = 1_024;
 
@@ -161,7 +161,7 @@ public final class Directory implements AutoCloseable {
     }
 
     /** The library's own messages may quote a search, and people type passwords into the field for the name. */
-    private static String reason(LDAPException e) {
+    static String reason(LDAPException e) {
         Throwable cause = Throwables.getRootCause(e);
         String detail = cause instanceof LDAPException ? e.getDiagnosticMessage() : Sockets.errorMessage(cause);
         return "'" + e.getResultCode().getName() + "'"

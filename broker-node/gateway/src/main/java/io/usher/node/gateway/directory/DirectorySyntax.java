@@ -1,7 +1,7 @@
 package io.usher.node.gateway.directory;
 
 import com.unboundid.ldap.sdk.DN;
-import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
+import io.usher.node.siteconfig.section.DirectorySection;
 import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
@@ -12,14 +12,6 @@ public final class DirectorySyntax {
     private static final Set<Integer> LDAPS_PORTS = Set.of(636, 3269);
 
     private DirectorySyntax() {}
-
-    /** Whether it names a server and nothing else: a base or a password in it would be ignored. */
-    public static boolean isServer(URI uri) {
-        return uri.toString().matches("ldaps?://[^/?#@]+/?")
-                && uri.getHost() != null
-                && uri.getPort() != 0
-                && uri.getPort() <= 65_535;
-    }
 
     /** Returns advice if a server has the usual port of the other scheme, or of its global catalog. */
     public static Optional<String> portProblem(URI server) {
@@ -43,11 +35,6 @@ public final class DirectorySyntax {
 
     /** Whether it gives a name to bind with for each person. */
     public static boolean isTemplate(String text) {
-        return text.matches("\\{user}@[\\w.-]+|[\\w.-]+\\\\\\{user}")
-                || (text.contains(DirectBind.USER) && isName(text.replace(DirectBind.USER, "user")));
-    }
-
-    public static boolean isAttribute(String text) {
-        return text.matches("[A-Za-z][A-Za-z0-9-]*");
+        return DirectorySection.isTemplate(text, DirectorySyntax::isName);
     }
 }

@@ -86,11 +86,11 @@ final class PasswordCheck {
                 : Optional.of(person(found.get(), isActiveDirectory));
     }
 
-    private String nameAttribute(boolean isActiveDirectory) {
+    String nameAttribute(boolean isActiveDirectory) {
         return settings.nameAttribute().orElse(isActiveDirectory ? "sAMAccountName" : "uid");
     }
 
-    private Person person(Entry entry, boolean isActiveDirectory) throws LDAPException, DirectoryException {
+    Person person(Entry entry, boolean isActiveDirectory) throws LDAPException, DirectoryException {
         GroupSearch groups = new GroupSearch(server, settings.base(), entry);
         return new Person(
                 name(entry, nameAttribute(isActiveDirectory)), isActiveDirectory ? groups.inChain() : groups.byWalk());
@@ -155,7 +155,7 @@ final class PasswordCheck {
         return user.contains("@") ? user : template.replace(DirectBind.USER, name);
     }
 
-    private void bindSearchAccount() throws LDAPException, DirectoryException {
+    void bindSearchAccount() throws LDAPException, DirectoryException {
         if (settings.access() instanceof SearchAccount account) {
             try {
                 if (server.bind(account.name(), account.password().read()) != BindOutcome.ACCEPTED) {
@@ -169,7 +169,7 @@ final class PasswordCheck {
         }
     }
 
-    private Optional<Entry> find(String attribute, boolean isActiveDirectory) throws LDAPException, DirectoryException {
+    Optional<Entry> find(String attribute, boolean isActiveDirectory) throws LDAPException, DirectoryException {
         Optional<Entry> whole = user.contains("@")
                 ? one(Filter.createEqualityFilter(isActiveDirectory ? "userPrincipalName" : attribute, user), attribute)
                 : Optional.empty();

@@ -82,20 +82,37 @@ final class ServerConnection implements AutoCloseable {
     }
 
     void connect() throws LDAPException {
-        boolean isLdaps = server.getScheme().equals("ldaps");
-        String host = server.getHost().replaceAll("[\\[\\]]", "");
-        int defaultPort = isLdaps ? LDAPS_PORT : LDAP_PORT;
+        startTls(openSocket());
+    }
+
+    String host() {
+        return server.getHost().replaceAll("[\\[\\]]", "");
+    }
+
+    private boolean isLdaps() {
+        return server.getScheme().equals("ldaps");
+    }
+
+    Socket openSocket() throws LDAPException {
+        int defaultPort = isLdaps() ? LDAPS_PORT : LDAP_PORT;
         int port = server.getPort() < 0 ? defaultPort : server.getPort();
-        Socket socket;
         try {
-            socket = HostNames.connect(host, port, CONNECT, this::nextSocket);
-            // The library starts the handshake. A second start would renew the keys, which Samba never answers.
-            connection.setSocketFactory(new Connected(isLdaps ? tls.createSocket(socket, host, port, true) : socket));
+            return HostNames.connect(host(), port, CONNECT, this::nextSocket);
         } catch (IOException e) {
             throw new LDAPException(ResultCode.CONNECT_ERROR, e);
         }
-        connection.connect(host, socket.getInetAddress(), port, NO_LIMIT);
-        if (!isLdaps) {
+    }
+
+    void startTls(Socket socket) throws LDAPException {
+        try {
+            // The library starts the handshake. A second start would renew the keys, which Samba never answers.
+            connection.setSocketFactory(
+                    new Connected(isLdaps() ? tls.createSocket(socket, host(), socket.getPort(), true) : socket));
+        } catch (IOException e) {
+            throw new LDAPException(ResultCode.CONNECT_ERROR, e);
+        }
+        connection.connect(host(), socket.getInetAddress(), socket.getPort(), NO_LIMIT);
+        if (!isLdaps()) {
             ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
             if (!result.getResultCode().equals(ResultCode.SUCCESS)) {
                 throw new LDAPException(result);
@@ -161,6 +178,10 @@ final class ServerConnection implements AutoCloseable {
         return search(new SearchRequest("", SearchScope.BASE, Filter.createPresenceFilter("objectClass"), capabilities))
                 .stream()
                 .anyMatch(root -> root.hasAttributeValue(capabilities, ACTIVE_DIRECTORY));
+    }
+
+    boolean hasEntry(String dn) throws LDAPException {
+        return connection.getEntry(dn, SearchRequest.NO_ATTRIBUTES) != null;
     }
 
     /** Returns the entries below a base. Fails if there are more than {@code max}, or than the server returns. */

@@ -4,8 +4,8 @@ import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SignInStatus;
-import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
 import io.usher.proto.v1.ConfirmSignInRequest;
@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,30 +41,31 @@ final class AccountChecks {
     private static final int WAIT_SECONDS = 5;
 
     private static final String SECRET = "secret";
+    private static final String PROVIDER = "provider";
 
     private final Vertx vertx;
     private final SiteClient brokers;
-    private final Optional<Directory> directory;
-    private final Optional<OidcClient> provider;
+    private final Supplier<SignInMethods> methods;
     private final AtomicInteger running = new AtomicInteger();
 
     /** An account that is still good, and the secret for its next check. */
-    private record Standing(List<String> groups, String secret) {}
+    private record Standing(List<String> groups, String secret, String provider) {}
 
-    AccountChecks(Vertx vertx, SiteClient brokers, Optional<Directory> directory, Optional<OidcClient> provider) {
+    AccountChecks(Vertx vertx, SiteClient brokers, Supplier<SignInMethods> methods) {
         this.vertx = vertx;
         this.brokers = brokers;
-        this.directory = directory;
-        this.provider = provider;
+        this.methods = methods;
     }
 
     /**
      * Returns the credential that the site keeps for the next check; empty if there can be none.
      *
      * @param secret the refresh token, or the name as it was typed; empty for none
+     * @param provider the issuer of the refresh token; empty for none
      */
-    static String credential(Seal seal, String secret) {
-        String sealed = secret.isEmpty() ? "" : seal.close(Seal.Purpose.CREDENTIAL, JsonObject.of(SECRET, secret));
+    static String credential(Seal seal, String secret, String provider) {
+        JsonObject kept = JsonObject.of(SECRET, secret, PROVIDER, provider);
+        String sealed = secret.isEmpty() ? "" : seal.close(Seal.Purpose.CREDENTIAL, kept);
         if (sealed.length() > SignInStatus.MAX_CREDENTIAL) {
             LOG.warn(
                     "a refresh token of {} characters is too long to keep; the account is not checked again",
@@ -117,13 +119,14 @@ final class AccountChecks {
 
     /** Returns the methods for which this portal can take on a check now. */
     private List<SignIn.Method> methods(boolean hasPassword) {
+        SignInMethods present = methods.get();
         return running.get() >= AT_ONCE
                 ? List.of()
                 : Stream.of(
-                                directory
+                                present.directory()
                                         .filter(known -> hasPassword || known.hasSearchAccount())
                                         .map(known -> SignIn.Method.METHOD_DIRECTORY),
-                                provider.map(known -> SignIn.Method.METHOD_OPENID_CONNECT))
+                                present.provider().map(known -> SignIn.Method.METHOD_OPENID_CONNECT))
                         .flatMap(Optional::stream)
                         .toList();
     }
@@ -131,12 +134,7 @@ final class AccountChecks {
     /** Returns the visitor with the present groups; empty if the sign-in has ended. An outage ends none. */
     private Future<Optional<Visitor>> check(Visitor visitor, String credential) {
         running.incrementAndGet();
-        return vertx.executeBlocking(
-                        () -> ask(
-                                visitor,
-                                visitor.open(Seal.Purpose.CREDENTIAL, credential)
-                                        .getString(SECRET)),
-                        false)
+        return vertx.executeBlocking(() -> ask(visitor, visitor.open(Seal.Purpose.CREDENTIAL, credential)), false)
                 .andThen(asked -> running.decrementAndGet())
                 .compose(standing -> standing.isPresent() ? confirm(visitor, standing.get()) : end(visitor))
                 .onFailure(cause -> LOG.warn(
@@ -145,22 +143,30 @@ final class AccountChecks {
                 .otherwise(Optional.of(visitor));
     }
 
-    private Optional<Standing> ask(Visitor visitor, String secret) throws DirectoryException, TokenException {
+    private Optional<Standing> ask(Visitor visitor, JsonObject kept) throws DirectoryException, TokenException {
+        String secret = kept.getString(SECRET);
         if (visitor.signIn().getMethod() == SignIn.Method.METHOD_DIRECTORY) {
-            return directory
+            return methods.get()
+                    .directory()
                     .orElseThrow()
                     .checkAgain(secret, visitor.secrets().password())
                     .filter(person -> isSame(person.name(), visitor))
-                    .map(person -> new Standing(person.groups(), secret));
+                    .map(person -> new Standing(person.groups(), secret, ""));
         }
-        return provider.orElseThrow()
-                .refresh(secret)
+        OidcClient client = methods.get().provider().orElseThrow();
+        String issuer = kept.getString(PROVIDER, client.provider());
+        if (!issuer.equals(client.provider())) {
+            // The site has changed its provider. The new one must not get this token, and would end the sign-in.
+            return Optional.of(new Standing(visitor.signIn().getGroupsList(), secret, issuer));
+        }
+        return client.refresh(secret)
                 .filter(fresh -> fresh.name().map(name -> isSame(name, visitor)).orElse(true))
                 .map(fresh -> new Standing(
                         fresh.name().isPresent()
                                 ? fresh.groups()
                                 : visitor.signIn().getGroupsList(),
-                        fresh.refreshToken()));
+                        fresh.refreshToken(),
+                        issuer));
     }
 
     private static boolean isSame(String name, Visitor visitor) {
@@ -171,7 +177,7 @@ final class AccountChecks {
         ConfirmSignInRequest request = ConfirmSignInRequest.newBuilder()
                 .setToken(visitor.token())
                 .addAllGroups(standing.groups())
-                .setCredential(credential(visitor.seal(), standing.secret()))
+                .setCredential(credential(visitor.seal(), standing.secret(), standing.provider()))
                 .build();
         return after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))
                 .map(answer -> Optional.of(new Visitor(visitor.token(), answer.getSignIn(), visitor.secrets())))

@@ -4,6 +4,7 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.site.PortalSettings;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -17,36 +18,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 
 /** Signing in and out at an OpenID Connect provider. Any gateway finishes what another one began. Thread-safe. */
 final class OidcRoutes {
-    private static final String CALLBACK = "/oidc/callback";
+    private static final String CALLBACK = PortalSettings.OIDC_CALLBACK;
 
-    private final OidcClient client;
+    private final PortalSettings settings;
     private final SignInCookies cookies;
     private final Replies replies;
     private final Attempts attempts;
 
-    OidcRoutes(OidcClient client, SignInCookies cookies, Replies replies, Attempts attempts) {
+    OidcRoutes(PortalSettings settings, SignInCookies cookies, Replies replies, Attempts attempts) {
         this.attempts = attempts;
-        this.client = client;
+        this.settings = settings;
         this.cookies = cookies;
         this.replies = replies;
     }
 
     void addTo(Router router) {
-        router.get("/oidc/start").handler(context -> lead(context, start(new Exchange(context))));
-        router.get(CALLBACK).handler(context -> lead(context, finish(new Exchange(context))));
+        router.get("/oidc/start").handler(context -> lead(context, this::start));
+        router.get(CALLBACK).handler(context -> lead(context, this::finish));
     }
 
     /** A failure redirects to the sign-in page, which shows it in the user's language. */
-    private void lead(RoutingContext context, Future<String> location) {
-        location.otherwise(cause -> "/?problem="
-                        + replies.refusal(new Exchange(context), cause).reason())
+    private void lead(RoutingContext context, BiFunction<Exchange, OidcClient, Future<String>> step) {
+        Exchange exchange = new Exchange(context);
+        exchange.after(settings.awaitMethods())
+                // A page that was opened before the provider was removed returns to the present methods.
+                .compose(methods -> methods.provider()
+                        .map(client -> step.apply(exchange, client))
+                        .orElseGet(() -> Future.succeededFuture("/")))
+                .otherwise(cause -> "/?problem=" + replies.refusal(exchange, cause).reason())
                 .onSuccess(context::redirect);
     }
 
-    private Future<String> start(Exchange exchange) {
+    private Future<String> start(Exchange exchange, OidcClient client) {
         return ask(exchange, () -> client.begin(URI.create(exchange.origin() + CALLBACK)))
                 .map(start -> {
                     PendingSignIns.add(exchange, start.pending());
@@ -54,7 +61,7 @@ final class OidcRoutes {
                 });
     }
 
-    private Future<String> finish(Exchange exchange) {
+    private Future<String> finish(Exchange exchange, OidcClient client) {
         Map<String, String> query = new TreeMap<>();
         exchange.context().queryParams().forEach(query::put);
         Optional<String> pending = PendingSignIns.take(exchange, query.getOrDefault("state", ""));
@@ -68,11 +75,11 @@ final class OidcRoutes {
                 .executeBlocking(
                         () -> client.finish(URI.create(exchange.origin() + CALLBACK), pending.get(), query), false)
                 .recover(cause -> report(exchange, cause).compose(reported -> failed(exchange, cause)))
-                .compose(person -> signIn(exchange, person))
+                .compose(person -> signIn(exchange, client, person))
                 .map("/");
     }
 
-    private Future<Visitor> signIn(Exchange exchange, OidcClient.SignedIn person) {
+    private Future<Visitor> signIn(Exchange exchange, OidcClient client, OidcClient.SignedIn person) {
         CreateSignInRequest.Builder request = CreateSignInRequest.newBuilder()
                 .setSignIn(SignIn.newBuilder()
                         .setUser(person.name())
@@ -90,11 +97,12 @@ final class OidcRoutes {
 
     /** Returns where to redirect the browser after signing out. */
     Future<String> signOut(Exchange exchange, Visitor visitor) {
-        if (visitor.signIn().getMethod() != SignIn.Method.METHOD_OPENID_CONNECT) {
+        Optional<OidcClient> client = settings.methods().provider();
+        if (client.isEmpty() || visitor.signIn().getMethod() != SignIn.Method.METHOD_OPENID_CONNECT) {
             return Future.succeededFuture("/");
         }
         Optional<String> idToken = Optional.of(visitor.secrets().idToken()).filter(token -> !token.isEmpty());
-        return ask(exchange, () -> client.signOut(idToken, URI.create(exchange.origin() + "/")))
+        return ask(exchange, () -> client.get().signOut(idToken, URI.create(exchange.origin() + "/")))
                 .map(location -> location.map(URI::toString).orElse("/"))
                 .otherwise("/?problem=provider_failed");
     }

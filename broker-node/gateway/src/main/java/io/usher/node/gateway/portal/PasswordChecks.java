@@ -7,6 +7,7 @@ import io.usher.node.gateway.directory.DirectoryException;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
@@ -28,38 +29,31 @@ final class PasswordChecks {
      */
     private static final Duration HOST_CHECK = Duration.ofSeconds(45);
 
-    private final Optional<Directory> directory;
-    private final Optional<SiteClient> hosts;
+    private final SiteClient brokers;
 
-    /** @param hosts the client for checks on hosts; empty if host accounts are disabled */
-    PasswordChecks(Optional<Directory> directory, Optional<SiteClient> hosts) {
-        this.directory = directory;
-        this.hosts = hosts;
-    }
-
-    boolean areOffered() {
-        return directory.isPresent() || hosts.isPresent();
+    PasswordChecks(SiteClient brokers) {
+        this.brokers = brokers;
     }
 
     /** Never fails: the verdict holds the error. */
-    Future<PasswordVerdict> check(Exchange exchange, Credentials typed) {
+    Future<PasswordVerdict> check(Exchange exchange, Credentials typed, SignInMethods methods) {
+        Optional<Directory> directory = methods.directory();
         if (directory.isEmpty()) {
-            return hosts.isEmpty() ? Future.succeededFuture(PasswordVerdict.wrong("")) : atHost(exchange, typed);
+            return methods.hostAccounts() ? atHost(exchange, typed) : Future.succeededFuture(PasswordVerdict.wrong(""));
         }
         return exchange.context()
                 .vertx()
-                .executeBlocking(() -> inDirectory(typed), false)
+                .executeBlocking(() -> inDirectory(directory.get(), typed), false)
                 .otherwise(PasswordVerdict::unavailable)
-                .compose(first -> first.isWrong() && hosts.isPresent()
+                .compose(first -> first.isWrong() && methods.hostAccounts()
                         ? atHost(exchange, typed).map(first::followedBy)
                         : Future.succeededFuture(first));
     }
 
-    private PasswordVerdict inDirectory(Credentials typed) {
+    private static PasswordVerdict inDirectory(Directory directory, Credentials typed) {
         AtomicReference<String> account = new AtomicReference<>("");
         try {
             return directory
-                    .orElseThrow()
                     .check(typed.user(), typed.password(), typed.newPassword(), account::set)
                     .map(person -> PasswordVerdict.accepted(SignIn.newBuilder()
                             .setUser(person.name())
@@ -91,8 +85,7 @@ final class PasswordChecks {
                 .setPassword(typed.password())
                 .setNewPassword(typed.newPassword())
                 .build();
-        return exchange.after(
-                        hosts.orElseThrow().callAsync(LogonServiceGrpc.getCheckPasswordMethod(), request, HOST_CHECK))
+        return exchange.after(brokers.callAsync(LogonServiceGrpc.getCheckPasswordMethod(), request, HOST_CHECK))
                 .map(PasswordChecks::verdictOf)
                 // PAM is slow to refuse, so a timeout reveals as much as a refusal.
                 .otherwise(cause -> CallFailures.reason(cause).equals("password_check_too_slow")

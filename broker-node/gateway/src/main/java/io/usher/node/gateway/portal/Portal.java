@@ -3,7 +3,6 @@ package io.usher.node.gateway.portal;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.config.PortalConfig;
-import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.portal.http.BrowserRules;
 import io.usher.node.gateway.portal.http.HeartbeatRoute;
 import io.usher.node.gateway.portal.http.Replies;
@@ -11,7 +10,8 @@ import io.usher.node.gateway.portal.http.RequestBodies;
 import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
-import io.usher.node.oidc.OidcClient;
+import io.usher.node.gateway.site.PortalSettings;
+import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.web.ConnectionTimeouts;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.DeploymentOptions;
@@ -62,20 +62,19 @@ public final class Portal implements AutoCloseable {
     private final Vertx vertx;
     private final Router router;
     private final Path socket;
-    private final Optional<Directory> directory;
+    private final PortalSettings settings;
     private final Optional<PortalTls> tls;
     private final BrowserRules rules;
     private final PortalConfig config;
 
-    private Portal(
-            Vertx vertx, Path socket, Optional<Directory> directory, Optional<PortalTls> tls, PortalConfig config) {
+    private Portal(Vertx vertx, Path socket, PortalSettings settings, Optional<PortalTls> tls, PortalConfig config) {
         this.tls = tls;
         this.rules = new BrowserRules(host -> tls.isPresent() && tls.get().isTrusted(host), config.proxies());
         this.config = config;
         this.vertx = vertx;
         this.router = Router.router(vertx);
         this.socket = socket;
-        this.directory = directory;
+        this.settings = settings;
     }
 
     /**
@@ -84,31 +83,30 @@ public final class Portal implements AutoCloseable {
      * @param registry gets the portal's metrics
      * @throws IOException if a file of the configuration cannot be used
      */
-    public static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry) throws IOException {
-        return open(config, assigner, registry, REQUEST_TIMEOUT);
+    public static Portal open(PortalConfig config, SiteFollower site, Assigner assigner, PrometheusRegistry registry)
+            throws IOException {
+        return open(config, site, assigner, registry, REQUEST_TIMEOUT);
     }
 
-    static Portal open(PortalConfig config, Assigner assigner, PrometheusRegistry registry, Duration requestTimeout)
+    static Portal open(
+            PortalConfig config,
+            SiteFollower site,
+            Assigner assigner,
+            PrometheusRegistry registry,
+            Duration requestTimeout)
             throws IOException {
         Optional<PortalTls> tls = config.tls().isPresent()
                 ? Optional.of(new PortalTls(config.tls().get()))
                 : Optional.empty();
-        Optional<OidcClient> provider = config.oidc().isPresent()
-                ? Optional.of(new OidcClient(config.oidc().get()))
-                : Optional.empty();
-        Optional<Directory> directory = config.directory().isPresent()
-                ? Optional.of(new Directory(config.directory().get()))
-                : Optional.empty();
+        PortalSettings settings = new PortalSettings(config, site);
         Path socket = SocketDirectory.create(System.getenv()).resolve("web.sock");
         int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(threads)
                 .setPreferNativeTransport(true)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
-        Portal portal = new Portal(vertx, socket, directory, tls, config);
-        PasswordChecks passwords =
-                new PasswordChecks(directory, Optional.of(assigner.brokers()).filter(hosts -> config.hostAccounts()));
-        portal.addRoutes(assigner, passwords, provider, registry);
+        Portal portal = new Portal(vertx, socket, settings, tls, config);
+        portal.addRoutes(assigner, registry);
         try {
             join(vertx.deployVerticle(
                     () -> context ->
@@ -135,12 +133,11 @@ public final class Portal implements AutoCloseable {
                 .setPerMessageWebSocketCompressionSupported(false);
     }
 
-    private void addRoutes(
-            Assigner assigner, PasswordChecks passwords, Optional<OidcClient> provider, PrometheusRegistry registry) {
+    private void addRoutes(Assigner assigner, PrometheusRegistry registry) {
         SiteClient brokers = assigner.brokers();
         Catalog catalog = new Catalog(brokers, assigner.gateway());
         PortalMetrics metrics = new PortalMetrics(registry);
-        AccountChecks accounts = new AccountChecks(vertx, brokers, directory, provider);
+        AccountChecks accounts = new AccountChecks(vertx, brokers, settings::methods);
         SignInCookies cookies = new SignInCookies(brokers, accounts);
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
@@ -150,15 +147,10 @@ public final class Portal implements AutoCloseable {
         router.post()
                 .handler(new RequestBodies(
                         exchange -> cookies.findInBackground(exchange).map(Optional::isPresent)));
-        new SignInRoutes(
-                        cookies,
-                        passwords,
-                        provider.map(client -> new OidcRoutes(client, cookies, replies, attempts)),
-                        metrics,
-                        attempts)
-                .addTo(router);
+        OidcRoutes provider = new OidcRoutes(settings, cookies, replies, attempts);
+        new SignInRoutes(cookies, settings, new PasswordChecks(brokers), provider, metrics, attempts).addTo(router);
         new FactorRoutes(brokers, cookies).addTo(router);
-        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, tokens, brokers)).addTo(router);
+        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, settings, tokens, brokers)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
@@ -171,7 +163,7 @@ public final class Portal implements AutoCloseable {
     }
 
     private void addSockets(Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
-        HostConnector connector = new HostConnector(vertx, config.windows());
+        HostConnector connector = new HostConnector(vertx, settings::awaitDomain);
         ListenerProbes probes = new ListenerProbes(connector);
         router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
         router.get("/api/desktop")
@@ -221,7 +213,7 @@ public final class Portal implements AutoCloseable {
     @Override
     public void close() {
         join(vertx.close());
-        directory.ifPresent(Directory::close);
+        settings.close();
         try {
             Files.deleteIfExists(socket);
             Files.deleteIfExists(sharedSocket());

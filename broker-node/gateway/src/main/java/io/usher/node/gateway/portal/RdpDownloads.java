@@ -8,6 +8,7 @@ import io.usher.node.files.RdpFile;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.RequestSource;
+import io.usher.node.gateway.site.PortalSettings;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.Host;
@@ -20,7 +21,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** Makes the .rdp file of an assignment ready for a browser. Thread-safe. */
-record RdpDownloads(PortalConfig config, FileTokens tokens, SiteClient brokers) {
+record RdpDownloads(PortalConfig config, PortalSettings settings, FileTokens tokens, SiteClient brokers) {
     private static final int ALWAYS = 1;
     private static final int OWN_SETTINGS = 1;
     private static final int ACCESS_TOKEN = 5;
@@ -28,7 +29,20 @@ record RdpDownloads(PortalConfig config, FileTokens tokens, SiteClient brokers) 
     /** Returns the file as text, and as the bytes to save. */
     Future<JsonObject> of(Exchange exchange, Visitor visitor, AssignSessionRequest request, Assignment assignment) {
         return agentlessHost(exchange, assignment.getHost(), "")
-                .compose(host -> of(exchange, visitor, request, assignment, host));
+                .compose(host -> withDomain(exchange, visitor, assignment, host)
+                        .compose(named -> of(exchange, visitor, request, named, host)));
+    }
+
+    private Future<Assignment> withDomain(
+            Exchange exchange, Visitor visitor, Assignment assignment, Optional<Host> host) {
+        if (host.filter(RdpDownloads::mayUseNla).isEmpty()) {
+            return Future.succeededFuture(assignment);
+        }
+        return exchange.after(settings.awaitDomain()).map(domain -> {
+            RdpFile file = RdpFile.parse(assignment.getRdpFile());
+            file.set("username", domain.account(visitor.windowsAccount()).toString());
+            return assignment.toBuilder().setRdpFile(file.text()).build();
+        });
     }
 
     private Future<JsonObject> of(
@@ -38,11 +52,6 @@ record RdpDownloads(PortalConfig config, FileTokens tokens, SiteClient brokers) 
             Assignment assignment,
             Optional<Host> host) {
         RdpFile file = RdpFile.parse(assignment.getRdpFile());
-        if (host.filter(RdpDownloads::mayUseNla).isPresent()) {
-            file.set(
-                    "username",
-                    config.windows().account(visitor.windowsAccount()).toString());
-        }
         // Clients reach an RD Gateway only by HTTPS.
         boolean isWanted = config.rdpFiles() == PortalConfig.RdpFiles.GATEWAY
                 && RequestSource.of(exchange.context()).isSecure();

@@ -106,7 +106,7 @@ final class SignInCookies {
                         .setClientAddress(ClientAddresses.text(exchange.client())))
                 .setToken(token)
                 .setBrowserSecret(browser)
-                .setCredential(AccountChecks.credential(new Seal(token, salt), forChecks))
+                .setCredential(AccountChecks.credential(new Seal(token, salt), forChecks, partial.getProvider()))
                 .build();
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getCreateSignInMethod(), request))
                 .map(answer -> keep(exchange, new Visitor(token, answer.getSignIn(), secrets)))

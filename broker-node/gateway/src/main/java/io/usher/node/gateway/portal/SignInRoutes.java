@@ -3,6 +3,8 @@ package io.usher.node.gateway.portal;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.site.PortalSettings;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;
@@ -18,19 +20,22 @@ final class SignInRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(SignInRoutes.class);
 
     private final SignInCookies cookies;
+    private final PortalSettings settings;
     private final PasswordChecks passwords;
-    private final Optional<OidcRoutes> provider;
+    private final OidcRoutes provider;
     private final PortalMetrics metrics;
     private final Attempts attempts;
 
     SignInRoutes(
             SignInCookies cookies,
+            PortalSettings settings,
             PasswordChecks passwords,
-            Optional<OidcRoutes> provider,
+            OidcRoutes provider,
             PortalMetrics metrics,
             Attempts attempts) {
         this.attempts = attempts;
         this.cookies = cookies;
+        this.settings = settings;
         this.passwords = passwords;
         this.provider = provider;
         this.metrics = metrics;
@@ -44,11 +49,23 @@ final class SignInRoutes {
                         .map(visitor -> describe(Optional.of(visitor)))));
         router.post("/api/windows-password").handler(Replies.json(cookies.required(WindowsPassword::keep)));
         router.post("/api/sign-out").handler(Replies.json(this::signOut));
-        provider.ifPresent(routes -> routes.addTo(router));
+        provider.addTo(router);
+    }
+
+    /** Links and users who are signed in do not wait for this, so that they work whatever the site sets. */
+    private Future<SignInMethods> requireMethods(Exchange exchange) {
+        return exchange.after(settings.awaitMethods()).map(methods -> {
+            if (methods.equals(SignInMethods.NONE)) {
+                throw new PortalException(503, "unavailable", "no sign-in method works; see 'usher cluster status'");
+            }
+            return methods;
+        });
     }
 
     private JsonObject describe(Optional<Visitor> visitor) {
-        JsonObject ways = JsonObject.of("password", passwords.areOffered(), "provider", provider.isPresent());
+        SignInMethods methods = settings.methods();
+        JsonObject ways = JsonObject.of(
+                "password", methods.takePasswords(), "provider", methods.provider().isPresent());
         visitor.ifPresent(found -> ways.put("user", found.user()).put("staff", found.isStaff()));
         visitor.map(found -> found.secrets().windowsAccount())
                 .filter(account -> !account.isEmpty())
@@ -60,14 +77,16 @@ final class SignInRoutes {
         return cookies.find(exchange)
                 .compose(found -> found.isPresent()
                         ? Future.succeededFuture(describe(found))
-                        : cookies.findExpired(exchange)
+                        : requireMethods(exchange)
+                                .compose(known -> cookies.findExpired(exchange))
                                 .map(expired -> expired.isPresent()
                                         ? describe(found).put("passwordExpired", true)
                                         : describe(found)));
     }
 
     private Future<JsonObject> signIn(Exchange exchange) {
-        return expiredSignIn(exchange)
+        return requireMethods(exchange)
+                .compose(known -> expiredSignIn(exchange))
                 .compose(expired -> {
                     // The second factor was shown for the name in the cookie, so it allows no change under another one.
                     Credentials typed = expired.map(Visitor::secrets)
@@ -99,7 +118,7 @@ final class SignInRoutes {
         boolean lacksFactor = attempt.isFactorFirst() && expired.isEmpty();
         Credentials allowed = lacksFactor ? typed.withoutNewPassword() : typed;
         return passwords
-                .check(exchange, allowed)
+                .check(exchange, allowed, settings.methods())
                 .compose(verdict -> attempts.checked(exchange, attempt, verdict))
                 .compose(verdict -> lacksFactor && verdict.changeableBy().isPresent()
                         ? requireFactor(exchange, allowed, verdict).map(verdict)
@@ -148,8 +167,7 @@ final class SignInRoutes {
                 .compose(visitor -> visitor.isEmpty()
                         ? Future.succeededFuture("/")
                         : cookies.delete(exchange, visitor.get().token())
-                                .compose(deleted -> provider.map(routes -> routes.signOut(exchange, visitor.get()))
-                                        .orElseGet(() -> Future.succeededFuture("/"))))
+                                .compose(deleted -> provider.signOut(exchange, visitor.get())))
                 .map(next -> JsonObject.of("next", next));
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.pki.PemContents;
 import io.usher.proto.v1.Gateway;
 import io.usher.proto.v1.GatewayCertificate;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a gateway reports about itself. */
-record GatewayDescription(GatewayConfig config, String version, VirtualIp virtualIp) {
+record GatewayDescription(GatewayConfig config, String version, VirtualIp virtualIp, SiteFollower site) {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayDescription.class);
 
@@ -35,7 +36,7 @@ record GatewayDescription(GatewayConfig config, String version, VirtualIp virtua
                 .limit(GatewayProfile.MAX_ADDRESSES)
                 .forEach(port -> gateway.addRdpAddresses(port.listen().toString()));
         certificateFiles().forEach((kind, file) -> certificate(kind, file).ifPresent(gateway::addCertificates));
-        return gateway.build();
+        return gateway.addAllSections(site.statuses()).build();
     }
 
     private Map<Kind, Path> certificateFiles() {

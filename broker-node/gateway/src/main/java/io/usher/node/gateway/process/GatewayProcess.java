@@ -7,12 +7,10 @@ import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
-import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.SessionRequests;
 import io.usher.node.gateway.acme.AcmeRenewal;
 import io.usher.node.gateway.acme.CertificateMetrics;
 import io.usher.node.gateway.acme.SiteChallenges;
-import io.usher.node.gateway.agentless.AgentlessHosts;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.config.PublishedPort;
@@ -20,6 +18,8 @@ import io.usher.node.gateway.portal.Assigner;
 import io.usher.node.gateway.portal.Portal;
 import io.usher.node.gateway.portal.PortalRenewal;
 import io.usher.node.gateway.portal.SocketDirectory;
+import io.usher.node.gateway.site.AgentlessFollower;
+import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
@@ -72,19 +72,22 @@ public final class GatewayProcess implements AutoCloseable {
 
     private final SiteClient client;
     private final LogonReports logons;
+    private final SiteFollower site;
+    private final AgentlessFollower agentless;
     private final List<RdpListener> listeners = new ArrayList<>();
     private final List<GatewayMetrics.Port> measured = new ArrayList<>();
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private Optional<Portal> portal = Optional.empty();
     private Optional<AcmeRenewal> acme = Optional.empty();
-    private Optional<AgentlessHosts> agentless = Optional.empty();
     private Optional<MonitoringPort> monitoring = Optional.empty();
     private Optional<GatewayReports> reports = Optional.empty();
     private Optional<SharedAddressFollower> sharedAddress = Optional.empty();
 
-    private GatewayProcess(SiteClient client) {
+    private GatewayProcess(SiteClient client, GatewayConfig config) {
         this.client = client;
         this.logons = new LogonReports(client, registry);
+        this.site = new SiteFollower(client, config.name());
+        this.agentless = new AgentlessFollower(config, client, registry);
     }
 
     /**
@@ -103,8 +106,8 @@ public final class GatewayProcess implements AutoCloseable {
                 SocketDirectory.runtimeDirectory(System.getenv()),
                 config.portal().filter(portal -> portal.listen().isWildcard()).isPresent());
         node.sharedAddress = node.portal.map(portal -> new SharedAddressFollower(node.client, portal.tls(), virtualIp));
-        node.reports = Optional.of(
-                new GatewayReports(node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp)));
+        node.reports = Optional.of(new GatewayReports(
+                node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp, node.site)));
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
@@ -117,31 +120,24 @@ public final class GatewayProcess implements AutoCloseable {
      */
     public static GatewayProcess start(GatewayConfig config) throws IOException {
         List<String> brokers = new LearnedBrokers(config.brokers(), config.tls()).all();
-        GatewayProcess node = new GatewayProcess(BrokerSecurity.of(config.tls(), config.site())
+        SiteClient client = BrokerSecurity.of(config.tls(), config.site())
                 .connections("usher-gateway")
-                .client(brokers, ASSIGNMENT));
+                .client(brokers, ASSIGNMENT);
+        GatewayProcess node = new GatewayProcess(client, config);
         try {
             for (PublishedPort port : config.ports()) {
                 Router router = node.router(port.resource(), config);
                 node.listen(port, config, new RdpListener.Destinations(router, Optional.empty()));
                 LOG.info("serving resource {} at {}", port.resource(), port.listen());
             }
-            if (config.agentless().isPresent()) {
-                node.agentless = Optional.of(AgentlessHosts.start(
-                        new AgentlessHosts.Settings(
-                                config.agentless().get(),
-                                brokers,
-                                BrokerSecurity.of(config.tls(), config.site()),
-                                new AcceptedClients(config.clients().withoutTls(), List.of())),
-                        node.client,
-                        node.registry));
-            }
+            node.agentless.follow(node.site);
             if (config.portal().isPresent()) {
                 node.openPortal(config.portal().get(), config);
             }
             if (config.monitoring().isPresent()) {
                 node.monitor(config.monitoring().get());
             }
+            node.site.start();
             return node;
         } catch (IOException e) {
             node.close();
@@ -159,9 +155,7 @@ public final class GatewayProcess implements AutoCloseable {
     }
 
     private void openPortal(PortalConfig settings, GatewayConfig config) throws IOException {
-        SessionReachability reachability =
-                agentless.map(AgentlessHosts::reachability).orElse(SessionReachability.ALWAYS);
-        Portal opened = Portal.open(settings, new Assigner(client, config.name(), reachability, logons), registry);
+        Portal opened = Portal.open(settings, site, new Assigner(client, config.name(), agentless, logons), registry);
         portal = Optional.of(opened);
         Router router = settings.resource()
                 .map(resource -> router(resource, config))
@@ -215,12 +209,13 @@ public final class GatewayProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        site.close();
         monitoring.ifPresent(MonitoringPort::close);
         sharedAddress.ifPresent(SharedAddressFollower::close);
         acme.ifPresent(AcmeRenewal::close);
         listeners.forEach(RdpListener::close);
         portal.ifPresent(Portal::close);
-        agentless.ifPresent(AgentlessHosts::close);
+        agentless.close();
         reports.ifPresent(GatewayReports::close);
         client.close();
     }

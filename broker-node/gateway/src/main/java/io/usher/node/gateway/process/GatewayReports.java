@@ -5,10 +5,12 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.Gateway;
+import io.usher.proto.v1.GatewaySectionStatus;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.RegisterGatewayRequest;
 import io.usher.proto.v1.VirtualIpStatus.State;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,19 +37,23 @@ final class GatewayReports implements AutoCloseable {
     private final Future<?> repeated;
     private volatile boolean isFailing;
     private State reportedState = State.STATE_NONE;
+    private List<GatewaySectionStatus> reportedSections;
 
     GatewayReports(SiteClient client, GatewayDescription description) {
         this.client = client;
         this.description = description;
+        this.reportedSections = description.site().statuses();
         this.repeated =
                 timer.scheduleAtFixedRate(() -> report(false, INTERVAL), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        var unused = timer.scheduleWithFixedDelay(this::reportMove, 1, 1, TimeUnit.SECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::reportChange, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** A move of the virtual IP is reported without waiting for the next interval. */
-    private void reportMove() {
+    /** A move of the virtual IP, or a setting that fails, is reported without waiting for the next interval. */
+    private void reportChange() {
         State state = description.virtualIp().state();
-        if (state != reportedState) {
+        List<GatewaySectionStatus> sections = description.site().statuses();
+        if (state != reportedState || !sections.equals(reportedSections)) {
+            reportedSections = sections;
             reportedState = state;
             report(false, INTERVAL);
         }

@@ -12,6 +12,7 @@ import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.ReportLogonResponse;
@@ -66,7 +67,7 @@ class FileTokensTest {
                         "other",
                         SessionReachability.ALWAYS,
                         new LogonReports(brokers, new PrometheusRegistry())),
-                new AccountChecks(vertx, brokers, Optional.empty(), Optional.empty()),
+                new AccountChecks(vertx, brokers, () -> SignInMethods.NONE),
                 () -> Instant.now().plus(later));
     }
 

@@ -216,9 +216,15 @@ class PortalAccountsTest {
                         .addGroups("staff")
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT)
                         .build());
-        portal.site.credentials.put(token, AccountChecks.credential(seal, "refresh-I"));
-        refreshTokens.add("refresh-I");
         portal.site.areChecksDue.set(true);
+        String foreign = AccountChecks.credential(seal, "unknown to this provider", "https://previous.example usher");
+        portal.site.credentials.put(token, foreign);
+        assertThat(tiles(cookie)).as("after a change of the provider").isEqualTo(200);
+        await().atMost(TIMEOUT).until(() -> !foreign.equals(portal.site.credentials.get(token)));
+
+        // As an earlier release has sealed it, without its provider.
+        portal.site.credentials.put(token, seal.close(Seal.Purpose.CREDENTIAL, JsonObject.of("secret", "refresh-I")));
+        refreshTokens.add("refresh-I");
 
         isProviderDown.set(true);
         assertThat(tiles(cookie)).isEqualTo(200);

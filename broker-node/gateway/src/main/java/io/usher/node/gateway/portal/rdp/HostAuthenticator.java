@@ -18,6 +18,8 @@ import io.vertx.core.net.NetSocket;
 import java.security.PublicKey;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +38,9 @@ final class HostAuthenticator {
     private static final int KERBEROS_THREADS = 16;
 
     private final Vertx vertx;
-    private final NlaClient client;
+    private final Supplier<CompletionStage<WindowsDomain>> domain;
     private final WorkerExecutor kerberos;
+    private volatile NlaClient latest = new NlaClient(WindowsDomain.NONE);
 
     /** Whether the latest attempt with a password ends in its refusal, by {@link NlaLogon#entry}. */
     private final Cache<String, CompletableFuture<Boolean>> refusals =
@@ -52,9 +55,9 @@ final class HostAuthenticator {
      */
     record Peer(PublicKey key, boolean isTrusted, Runnable onProven) {}
 
-    HostAuthenticator(Vertx vertx, WindowsDomain domain) {
+    HostAuthenticator(Vertx vertx, Supplier<CompletionStage<WindowsDomain>> domain) {
         this.vertx = vertx;
-        this.client = new NlaClient(domain);
+        this.domain = domain;
         this.kerberos = vertx.createSharedWorkerExecutor("kerberos", KERBEROS_THREADS);
     }
 
@@ -64,6 +67,20 @@ final class HostAuthenticator {
             return Future.failedFuture(
                     new RelayException("windows_password_needed", "the host requires NLA, and so a password"));
         }
+        return Future.fromCompletionStage(domain.get(), vertx.getOrCreateContext())
+                .compose(present -> attempt(clientFor(present), socket, peer, user, logon));
+    }
+
+    private synchronized NlaClient clientFor(WindowsDomain present) {
+        if (!latest.domain().equals(present)) {
+            latest = new NlaClient(present);
+            // A wrong domain may have been the reason.
+            refusals.invalidateAll();
+        }
+        return latest;
+    }
+
+    private Future<WindowsAccount> attempt(NlaClient client, NetSocket socket, Peer peer, String user, NlaLogon logon) {
         WindowsAccount account = client.account(logon.account().orElse(user));
         CompletableFuture<Boolean> isRefused = new CompletableFuture<>();
         // Each attempt waits for the one before it.
@@ -85,7 +102,7 @@ final class HostAuthenticator {
 
     private Future<Void> runWith(
             Peer peer, CredSsp exchange, NetSocket socket, WindowsAccount account, NlaLogon logon) {
-        if (!client.provesHost(exchange)) {
+        if (!latest.provesHost(exchange)) {
             return peer.isTrusted()
                     ? run(exchange, socket, account, logon)
                     : unproven(logon, "account='" + account + "' would use " + exchange.mechanism());

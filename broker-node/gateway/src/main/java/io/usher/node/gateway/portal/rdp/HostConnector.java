@@ -26,8 +26,10 @@ import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
@@ -64,7 +66,7 @@ public final class HostConnector {
     private record HostCertificate(Buffer encoded, PublicKey key) {}
 
     /** Creates a connector for the users of a Windows domain. */
-    public HostConnector(Vertx vertx, WindowsDomain domain) {
+    public HostConnector(Vertx vertx, Supplier<CompletionStage<WindowsDomain>> domain) {
         this.authenticator = new HostAuthenticator(vertx, domain);
         this.vertx = vertx;
         // Session hosts use self-signed certificates, so CA and host name checks are useless. The certificate is

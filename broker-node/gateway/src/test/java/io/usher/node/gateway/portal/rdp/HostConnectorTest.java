@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,8 @@ class HostConnectorTest {
             Vertx vertx = Vertx.vertx();
             try (ServerSocket host = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.3"))) {
                 host.setSoTimeout(60_000);
-                HostConnector connector = new HostConnector(vertx, WindowsDomain.NONE);
+                HostConnector connector =
+                    new HostConnector(vertx, () -> CompletableFuture.completedFuture(WindowsDomain.NONE));
                 OwnHostsFile.write("127.0.0.2 h1.test", "127.0.0.3 h1.test");
 
                 var unused = connector.connect(new Destination(

@@ -1,0 +1,101 @@
+package io.usher.node.gateway.site;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.usher.node.siteconfig.ConfigSection;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.ProbeSteps;
+import io.usher.node.wire.Sockets;
+import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestOutcome;
+import io.usher.proto.v1.SiteConfigTestResult;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the tests that the brokers hand out, each once and within a time limit. Thread-safe. */
+final class SectionTests implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SectionTests.class);
+
+    /** Shorter than the brokers wait, so that the step that hangs is named. */
+    private static final int TIMEOUT_SECONDS = 20;
+
+    private final Map<String, Probe> probes = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<SiteConfigTestResult>> started = new ConcurrentHashMap<>();
+
+    /** The primary limits the number of tests. */
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("settings-test", true));
+
+    /** The test of one section. An exception fails the current step. */
+    interface Probe {
+        void run(ConfigValues values, String user, ProbeSteps steps) throws IOException, InterruptedException;
+    }
+
+    void add(ConfigSection section, Probe probe) {
+        probes.put(section.id(), probe);
+    }
+
+    /** Starts the new tests, and forgets those that the brokers no longer wait for. */
+    void update(List<GatewayTest> pending, Runnable onFinished) {
+        started.keySet().retainAll(pending.stream().map(GatewayTest::getId).toList());
+        for (GatewayTest test : pending) {
+            CompletableFuture<SiteConfigTestResult> result = new CompletableFuture<>();
+            if (started.putIfAbsent(test.getId(), result) == null) {
+                threads.execute(() -> {
+                    result.complete(run(test));
+                    onFinished.run();
+                });
+            }
+        }
+    }
+
+    List<GatewayTestOutcome> outcomes() {
+        return started.entrySet().stream()
+                .filter(test -> test.getValue().isDone())
+                .map(test -> GatewayTestOutcome.newBuilder()
+                        .setId(test.getKey())
+                        .setResult(test.getValue().join())
+                        .build())
+                .toList();
+    }
+
+    private SiteConfigTestResult run(GatewayTest test) {
+        ProbeSteps steps = new ProbeSteps();
+        Probe probe = probes.getOrDefault(
+                test.getSection(), (values, user, same) -> same.fail("this gateway has no such test; upgrade it"));
+        Future<ProbeSteps> running = threads.submit(() -> {
+            probe.run(ConfigValues.of(test.getValuesList()), test.getUser(), steps);
+            return steps;
+        });
+        try {
+            running.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            LOG.debug("the test of {} failed", test.getSection(), e);
+            steps.fail(Sockets.errorMessage(Objects.requireNonNullElse(e.getCause(), e)));
+        } catch (TimeoutException e) {
+            steps.fail("the test did not finish within " + TIMEOUT_SECONDS + " seconds");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            steps.fail("the gateway is stopping");
+        } finally {
+            running.cancel(true);
+        }
+        return steps.result();
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}
