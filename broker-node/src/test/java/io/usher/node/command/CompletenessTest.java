@@ -201,6 +201,7 @@ class CompletenessTest {
             "ListAgentlessHosts",
             "GetPortalIdentity",
             "RegisterGateway",
+            "SyncGatewayConfig",
             "ReportLogon",
             "ReportHostIdentity",
             "GetSignIn",

@@ -30,6 +30,7 @@ import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.enrollment.EnrollmentGrpc;
 import io.usher.node.api.enrollment.OwnSite;
+import io.usher.node.api.gateway.GatewayConfigGrpc;
 import io.usher.node.api.gateway.SharedAddressGrpc;
 import io.usher.node.api.gateway.SharedCertificates;
 import io.usher.node.api.mapping.RoleMapping;
@@ -58,6 +59,7 @@ import io.usher.node.oidc.OidcTokens;
 import io.usher.node.peer.AccessRecordService;
 import io.usher.node.peer.AuthorityService;
 import io.usher.node.peer.FactorKeyService;
+import io.usher.node.peer.GatewayTestRelay;
 import io.usher.node.peer.GrpcForwarder;
 import io.usher.node.peer.MembershipService;
 import io.usher.node.peer.PeerChannels;
@@ -168,6 +170,7 @@ final class BrokerServices {
                 new SignInGrpc(calls, door),
                 enrollment(calls),
                 sharedAddress(calls),
+                gatewayConfig(calls, brokers),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
@@ -231,6 +234,11 @@ final class BrokerServices {
                 config.api().advertise().toString(),
                 settings.administrators());
         return new EnrollmentGrpc(calls, tlsDirectory(), site, Clock.systemUTC());
+    }
+
+    private GatewayConfigGrpc gatewayConfig(Calls calls, BrokersAndSite brokers) {
+        return SiteConfigWiring.forGateways(calls, parts, threads, brokers.gatewayTests())
+                .addTo(configHooks);
     }
 
     private SharedAddressGrpc sharedAddress(Calls calls) {
@@ -300,6 +308,7 @@ final class BrokerServices {
                         services.forPeers(),
                         services.siteForPeers(),
                         services.attemptsForPeers(),
+                        services.gatewayTests(),
                         members,
                         succession.probes(),
                         new AccessRecordService(parts.record()),
@@ -316,7 +325,8 @@ final class BrokerServices {
             SiteGrpc siteForClients,
             SiteGrpc siteForPeers,
             SignInAttemptGrpc attemptsForClients,
-            SignInAttemptGrpc attemptsForPeers) {}
+            SignInAttemptGrpc attemptsForPeers,
+            GatewayTestRelay gatewayTests) {}
 
     private BrokersAndSite brokers(Calls calls, WatchStreams watches, PeerStatuses others) throws IOException {
         Replication replication = parts.replication();
@@ -337,7 +347,8 @@ final class BrokerServices {
                 new SiteGrpc(calls, new SiteUpgrade(anywhere, levels)),
                 new SiteGrpc(calls, new SiteUpgrade(hereOnly, levels)),
                 new SignInAttemptGrpc(calls, anywhere, attempts, staff),
-                new SignInAttemptGrpc(calls, hereOnly, attempts, staff));
+                new SignInAttemptGrpc(calls, hereOnly, attempts, staff),
+                new GatewayTestRelay(calls, control, anywhere));
     }
 
     private PeerStatuses others() {

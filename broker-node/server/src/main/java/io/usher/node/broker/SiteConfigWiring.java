@@ -1,6 +1,8 @@
 package io.usher.node.broker;
 
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.gateway.GatewayConfigGrpc;
+import io.usher.node.api.gateway.GatewayTests;
 import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.broker.config.ServerConfig;
@@ -19,6 +21,12 @@ final class SiteConfigWiring {
             ServerConfig config, Replication replication, PeerChannels channels, BrokerThreads threads) {
         FactorKeyFiles files = new FactorKeyFiles(config.storage().directory());
         return new ConfigStore(replication, FactorKeyKeeper.keys(files, config, replication, channels, threads.disk()));
+    }
+
+    static GatewayConfigGrpc forGateways(
+            Calls calls, BrokerServices.Foundation parts, BrokerThreads threads, GatewayTests tests) {
+        ConfigStore store = store(parts.config(), parts.replication(), parts.channels(), threads);
+        return new GatewayConfigGrpc(calls, store, tests);
     }
 
     static SiteConfigGrpc service(

@@ -78,6 +78,7 @@ class ValidateOnlyTest {
             Map.entry("Replay", "it changes nothing"),
             Map.entry("CreateSignIn", "it changes no setting, and is over after a day"),
             Map.entry("CreateAcmeChallenge", "it changes no setting, and is over after two minutes"),
+            Map.entry("SyncGatewayConfig", "it changes no setting"),
             Map.entry("RegisterGateway", "it changes no setting"),
             Map.entry("DeleteAcmeChallenge", "it cannot be refused"),
             Map.entry("CreateChallenge", "it changes no setting"),

@@ -6,11 +6,8 @@ import io.usher.node.config.Address;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.LocalAddress;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.LoggerFactory;
 
 /** Detects the id and address of this machine. */
 final class OwnAddress {
@@ -36,7 +32,7 @@ final class OwnAddress {
     /** The address from which this machine reaches most others; without a default route, its only one. */
     static String towardsOutside() {
         try {
-            Optional<InetAddress> routed = source(OUTSIDE);
+            Optional<InetAddress> routed = LocalAddress.towards(OUTSIDE);
             return routed.isPresent() ? plain(routed.get().getHostAddress()) : only(LocalAddress.all());
         } catch (SocketException e) {
             throw unknown("cannot list its network interfaces: " + e.getMessage());
@@ -64,7 +60,7 @@ final class OwnAddress {
         if (isOwnLoopbackName(other)) {
             return towardsOutside();
         }
-        return source(other)
+        return LocalAddress.towards(other)
                 .map(own -> plain(own.getHostAddress()))
                 .orElseThrow(() -> unknown(
                         HostNames.resolve(other, ANY_PORT).isEmpty()
@@ -80,22 +76,6 @@ final class OwnAddress {
         return !new Address(host, ANY_PORT).isLoopback()
                 && HostNames.resolve(host, ANY_PORT).stream()
                         .anyMatch(found -> found.getAddress().isLoopbackAddress());
-    }
-
-    /** Empty without a route. Only the system's table of routes is asked. */
-    private static Optional<InetAddress> source(String other) {
-        for (InetSocketAddress target : HostNames.resolve(other, ANY_PORT)) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                // Sends nothing: it only chooses the address from which something would be sent.
-                socket.connect(target);
-                if (!socket.getLocalAddress().isAnyLocalAddress()) {
-                    return Optional.of(socket.getLocalAddress());
-                }
-            } catch (IOException | UncheckedIOException e) {
-                LoggerFactory.getLogger(OwnAddress.class).debug("no route to {}", target, e);
-            }
-        }
-        return Optional.empty();
     }
 
     private static CommandFailedException unknown(String why) {

@@ -35,6 +35,8 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.factor.SecondFactorGrpc;
+import io.usher.node.api.gateway.GatewayConfigGrpc;
+import io.usher.node.api.gateway.PendingTests;
 import io.usher.node.api.mapping.BrokerMapping;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
@@ -143,6 +145,7 @@ final class MemoryBroker implements AutoCloseable {
                         SampleAuthority.service(calls),
                         new LogonGrpc(calls, agents, authorization.signIns()),
                         new ShadowGrpc(calls, agents),
+                        new GatewayConfigGrpc(calls, store, new PendingTests()).addTo(hooks),
                         new HostHealthGrpc(calls, agents),
                         new AgentGrpc(
                                 calls,

@@ -14,6 +14,12 @@ public final class SiteSections {
     private static List<ConfigSection> sections() {
         List<ConfigSection> all = new ArrayList<>();
         // Sign-in and hosts
+        all.add(new DirectorySection());
+        all.add(new OidcSection());
+        all.add(new HostAccountsSection());
+        all.add(new WindowsSection());
+        all.add(new AgentlessSection());
+        all.add(new ExporterSection());
 
         // The portal
 

@@ -17,6 +17,7 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
@@ -145,6 +146,7 @@ public final class AccessTable {
         rows(GatewayServiceGrpc.SERVICE_NAME, READERS, "ListGateways");
         rows(GatewayServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RemoveGateway");
         rows(GatewayServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "RegisterGateway");
+        rows(GatewayConfigServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "SyncGatewayConfig");
         rows(SharedAddressServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetSharedAddress", "RemoveSharedAddress");
         rows(SharedAddressServiceGrpc.SERVICE_NAME, roles(Role.PORTAL), "GetPortalIdentity");
         rows(BackupServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SaveBackup");
