@@ -200,3 +200,29 @@ tests:
               summary: "The windows_exporter of host win1 cannot be read"
               description: >-
                 Its sessions are estimated from connections, and its load is unknown. 'usher host check' shows why.
+
+  - name: backups fail or are overdue
+    interval: 5m
+    input_series:
+      - {series: 'usher_broker{instance="current", site="demo", broker="current"}', values: '1x340'}
+      - {series: 'usher_backup_scheduled{instance="current"}', values: '1x340'}
+      - {series: 'usher_backup_failed{instance="current"}', values: '0x340'}
+      - {series: 'usher_backup_last_success_timestamp_seconds{instance="current"}', values: '0+300x340'}
+      - {series: 'usher_broker{instance="old", site="demo", broker="old"}', values: '1x340'}
+      - {series: 'usher_backup_scheduled{instance="old"}', values: '1x340'}
+      - {series: 'usher_backup_failed{instance="old"}', values: '0x340'}
+      - {series: 'usher_backup_last_success_timestamp_seconds{instance="old"}', values: '0x340'}
+      - {series: 'usher_broker{instance="failing", site="demo", broker="failing"}', values: '1x340'}
+      - {series: 'usher_backup_scheduled{instance="failing"}', values: '1x340'}
+      - {series: 'usher_backup_failed{instance="failing"}', values: '1x340'}
+      - {series: 'usher_backup_last_success_timestamp_seconds{instance="failing"}', values: '0+300x340'}
+      - {series: 'usher_broker{instance="off", site="demo", broker="off"}', values: '1x340'}
+      - {series: 'usher_backup_scheduled{instance="off"}', values: '0x340'}
+      - {series: 'usher_backup_failed{instance="off"}', values: '0x340'}
+      - {series: 'usher_backup_last_success_timestamp_seconds{instance="off"}', values: '0x340'}
+    promql_expr_test:
+      - expr: count by (broker) (ALERTS{alertname="UsherBackupMissing", alertstate="firing"})
+        eval_time: 27h
+        exp_samples:
+          - {labels: '{broker="old"}', value: 1}
+          - {labels: '{broker="failing"}', value: 1}

@@ -169,6 +169,21 @@ groups:
             usher_api_call_duration_seconds_count shows which errors, the broker logs show why, and 'usher cluster
             status' shows whether a broker is lagging.
 
+      # A day has up to 25 hours.
+      - alert: UsherBackupMissing
+        expr: |
+          (
+            (time() - usher_backup_last_success_timestamp_seconds > 26 * 3600 or usher_backup_failed == 1)
+            and usher_backup_scheduled == 1
+          ) * on (job, instance) group_left (site, broker) usher_broker
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Backups of broker {{ $labels.broker }} of site {{ $labels.site }} fail or are overdue"
+          description: >-
+            'usher backup list' shows the latest backup and the error. Correct the cause, and run 'usher backup now'.
+
       # Port scanners are refused for other reasons.
       - alert: UsherGatewayRefuses
         expr: |

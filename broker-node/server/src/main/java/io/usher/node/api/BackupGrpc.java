@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
+import io.usher.node.api.backup.BackupStarts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
@@ -13,6 +14,8 @@ import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.SaveBackupRequest;
 import io.usher.proto.v1.SaveBackupResponse;
+import io.usher.proto.v1.StartBackupsRequest;
+import io.usher.proto.v1.StartBackupsResponse;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -28,9 +31,11 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
     private static final int MAX_WAITING = 1;
 
     private final Calls calls;
+    private final BackupStarts starts;
     private final ThreadPoolExecutor thread;
 
-    public BackupGrpc(Calls calls) {
+    public BackupGrpc(Calls calls, BackupStarts starts) {
+        this.starts = starts;
         this.calls = calls;
         this.thread = new ThreadPoolExecutor(
                 1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), BackupGrpc::thread);
@@ -59,6 +64,11 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
         } catch (RuntimeException e) {
             observer.onError(StatusMapping.toStatus(e));
         }
+    }
+
+    @Override
+    public void startBackups(StartBackupsRequest request, StreamObserver<StartBackupsResponse> observer) {
+        starts.startBackups(request, observer);
     }
 
     private void send(BackupStream stream, ReadResult<StateImage> found) {

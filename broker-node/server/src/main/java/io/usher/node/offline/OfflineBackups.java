@@ -3,6 +3,7 @@ package io.usher.node.offline;
 import io.usher.core.PolicyReplay;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.StateImage;
+import io.usher.node.backup.BackupArchive;
 import io.usher.node.broker.ServerSettings;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.replication.ReplicationSettings;

@@ -1,5 +1,8 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.backup.BackupArchive;
+import io.usher.node.backup.SavedMachine;
+import io.usher.node.backup.SiteFiles;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.broker.config.ServerConfiguration;
 import io.usher.node.cli.CommandFailedException;
@@ -13,10 +16,10 @@ import io.usher.node.config.option.ConfigurationException;
 import io.usher.node.config.option.Loaded;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfiguration;
-import io.usher.node.offline.BackupArchive;
 import io.usher.node.pki.Passphrase;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.siteconfig.section.BackupSection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +34,6 @@ import java.util.stream.Stream;
  */
 public final class LocalKeys {
 
-    /** A stolen backup can be attacked offline. */
-    private static final int SHORTEST_PASSPHRASE = 16;
-
     private final MachineFolders folders;
     private final ServerConfig broker;
     private final Passphrase passphrase;
@@ -45,10 +45,10 @@ public final class LocalKeys {
     }
 
     static LocalKeys of(MachineFolders folders, Passphrase passphrase) {
-        if (passphrase.length() < SHORTEST_PASSPHRASE) {
+        if (passphrase.length() < BackupSection.SHORTEST_PASSPHRASE) {
             throw refused(
                     ExitCode.USAGE,
-                    "the passphrase has fewer than " + SHORTEST_PASSPHRASE + " characters",
+                    "the passphrase has fewer than " + BackupSection.SHORTEST_PASSPHRASE + " characters",
                     "use a longer one, such as the output of 'head -c 24 /dev/urandom | base64'");
         }
         TlsDirectory tls = new TlsDirectory(folders.certificates(Service.BROKER));
@@ -102,7 +102,10 @@ public final class LocalKeys {
                 throw new IOException("this broker does not have all keys of the site's CA");
             }
             return new SavedMachine(
-                    broker.brokerId(), broker.api().listen(), broker.api().advertise(), new SiteFiles(folders).read());
+                    broker.brokerId(),
+                    broker.api().listen(),
+                    broker.api().advertise(),
+                    new SiteFiles(folders.root()).read());
         } catch (IOException e) {
             throw refused(ExitCode.FAILED, FileFailureText.of(e), "correct this, and run the command again as root");
         }
@@ -118,7 +121,7 @@ public final class LocalKeys {
     }
 
     private Stream<String> warnings(Configuration<?> kind, Service service) {
-        SiteFiles saved = new SiteFiles(folders);
+        SiteFiles saved = new SiteFiles(folders.root());
         try {
             return load(kind, folders, service).settings().all().stream()
                     .flatMap(setting -> setting.value().stream())

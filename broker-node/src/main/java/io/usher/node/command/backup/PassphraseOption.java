@@ -1,11 +1,12 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.backup.BackupArchive;
+import io.usher.node.backup.SavedMachine;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.Terminal;
 import io.usher.node.files.SecretFile;
-import io.usher.node.offline.BackupArchive;
 import io.usher.node.pki.Passphrase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,8 +22,12 @@ public final class PassphraseOption {
     private Optional<Path> file = Optional.empty();
 
     static Passphrase read(Path file) {
+        return new Passphrase(text(file));
+    }
+
+    static String text(Path file) {
         try {
-            return new Passphrase(SecretFile.read(file));
+            return SecretFile.read(file);
         } catch (IOException e) {
             throw new CommandFailedException(
                     ExitCode.USAGE,
@@ -42,7 +47,7 @@ public final class PassphraseOption {
         if (file.isPresent()) {
             requireKeys(archive);
             return Optional.of("The passphrase opens the site's keys and the configuration of broker "
-                    + SavedMachine.in(archive, read(file.get())).broker() + ".");
+                    + decrypt(archive, read(file.get())).broker() + ".");
         }
         if (!archive.hasKeys()) {
             return Optional.empty();
@@ -63,7 +68,16 @@ public final class PassphraseOption {
                         "cannot decrypt the keys in " + backup.file(),
                         "the passphrase is missing",
                         "give " + NAME + ", or run the command at a terminal"));
-        return SavedMachine.in(backup, passphrase);
+        return decrypt(backup, passphrase);
+    }
+
+    static SavedMachine decrypt(BackupArchive backup, Passphrase passphrase) throws IOException {
+        return SavedMachine.in(backup, passphrase)
+                .orElseThrow(() -> new CommandFailedException(
+                        ExitCode.NOT_PERMITTED,
+                        "cannot decrypt the keys in " + backup.file(),
+                        "the passphrase is wrong, or the file has been modified",
+                        "use the passphrase with which this backup was saved"));
     }
 
     private static void requireKeys(BackupArchive backup) throws IOException {

@@ -1,6 +1,9 @@
 package io.usher.node.command.backup;
 
 import com.google.protobuf.ByteString;
+import io.usher.node.backup.SavedFile;
+import io.usher.node.backup.SavedMachine;
+import io.usher.node.backup.SiteFiles;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.command.setup.MachineFolders;
@@ -26,7 +29,7 @@ import java.util.stream.Stream;
 record RestoredFiles(MachineFolders folders, SavedMachine saved, String host, String restore) implements SetupStep {
 
     private SiteFiles places() {
-        return new SiteFiles(folders);
+        return new SiteFiles(folders.root());
     }
 
     @Override
@@ -84,6 +87,9 @@ record RestoredFiles(MachineFolders folders, SavedMachine saved, String host, St
         return places().directories().stream()
                 .filter(directory -> !directory.equals(places().factorKeys()))
                 .flatMap(directory -> saved.filesBelow(folders.root(), directory).stream())
+                // A compromised broker must not configure the agent, which runs as root, through its backups.
+                .filter(file ->
+                        places().isNeeded(folders.root().resolve(file.name()).normalize()))
                 .toList();
     }
 

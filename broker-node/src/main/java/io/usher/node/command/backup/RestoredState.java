@@ -1,5 +1,8 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.backup.SavedFile;
+import io.usher.node.backup.SavedMachine;
+import io.usher.node.backup.SiteFiles;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.broker.config.ServerConfiguration;
 import io.usher.node.command.setup.MachineFolders;
@@ -38,7 +41,7 @@ record RestoredState(MachineFolders folders, Path backup, SavedMachine saved, in
     public void run() {
         Sources file = new Sources(Optional.of(folders.configuration(Service.BROKER)), Map.of(), Map.of());
         ServerConfig config = new ServerConfiguration().load(file).config();
-        List<SavedFile> factorKeys = saved.filesBelow(folders.root(), new SiteFiles(folders).factorKeys());
+        List<SavedFile> factorKeys = saved.filesBelow(folders.root(), new SiteFiles(folders.root()).factorKeys());
         try {
             new ServiceDirectory(folders.storage()).requireNoLinks();
             if (!Files.exists(folders.storage().resolve("identity"))) {

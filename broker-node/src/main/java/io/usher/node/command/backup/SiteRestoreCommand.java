@@ -1,10 +1,14 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.backup.BackupArchive;
+import io.usher.node.backup.SavedMachine;
+import io.usher.node.backup.SiteFiles;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.command.setup.LocalBroker;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.command.setup.MachineService;
+import io.usher.node.command.setup.OwnGatewayCertificate;
 import io.usher.node.command.setup.PresentConfiguration;
 import io.usher.node.command.setup.SetupCommand;
 import io.usher.node.command.setup.SetupPlan;
@@ -13,7 +17,6 @@ import io.usher.node.command.setup.StartService;
 import io.usher.node.command.setup.WrittenConfiguration;
 import io.usher.node.config.Address;
 import io.usher.node.config.option.OptionTypes;
-import io.usher.node.offline.BackupArchive;
 import io.usher.node.offline.OfflineBackups;
 import io.usher.node.offline.SiteBackup;
 import io.usher.node.pki.RotationFiles;
@@ -147,11 +150,23 @@ public final class SiteRestoreCommand extends SetupCommand {
                 new RenewedCertificates(folders(), host, surroundings().clock().instant()),
                 new RestoredState(folders(), file, saved, attempt),
                 new StartService(service(Service.BROKER), "it is ready", new LocalBroker(folders())::missing)));
-        if (!saved.filesBelow(folders().root(), folders().configuration(Service.GATEWAY))
-                .isEmpty()) {
+        if (has(saved, folders().configuration(Service.GATEWAY))) {
+            Path keys = folders().certificates(Service.GATEWAY);
+            // A broker cannot read them, so its scheduled backups lack them.
+            if (!has(saved, keys)) {
+                steps.add(new OwnGatewayCertificate(
+                        folders(), saved.broker(), surroundings().clock().instant()));
+                notes.add("The gateway has new keys. If browsers trusted its own CA, import "
+                        + new TlsDirectory(keys).portalAuthority() + " again. If you used 'usher gateway"
+                        + " install-certificate', repeat it.");
+            }
             steps.add(new StartService(service(Service.GATEWAY), "it runs", this::missingGateway));
         }
         return new SetupPlan(steps);
+    }
+
+    private boolean has(SavedMachine saved, Path path) {
+        return !saved.filesBelow(folders().root(), path).isEmpty();
     }
 
     private MachineService service(Service service) {
@@ -181,7 +196,7 @@ public final class SiteRestoreCommand extends SetupCommand {
 
     @Override
     protected void finish(PrintWriter out) {
-        Path mark = new SiteFiles(folders()).unfinishedRestore();
+        Path mark = new SiteFiles(folders().root()).unfinishedRestore();
         try {
             Files.deleteIfExists(mark);
         } catch (IOException e) {

@@ -16,10 +16,14 @@ import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.BackupTable;
+import io.usher.node.command.backup.BackupListCommand;
+import io.usher.node.command.backup.BackupNowCommand;
+import io.usher.node.command.backup.BackupScheduleCommand;
 import io.usher.node.command.backup.KeysOptions;
 import io.usher.node.command.backup.LocalKeys;
 import io.usher.node.command.backup.PassphraseOption;
 import io.usher.node.config.Address;
+import io.usher.node.config.option.ConfigurationException;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.proto.v1.Backup;
 import java.io.IOException;
@@ -29,6 +33,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +47,14 @@ import picocli.CommandLine.Spec;
         name = "backup",
         mixinStandardHelpOptions = true,
         description = "Manage backups. A backup is one file with the whole state of a site.",
-        subcommands = {BackupCommand.Save.class, BackupCommand.Verify.class, BackupCommand.Restore.class})
+        subcommands = {
+            BackupScheduleCommand.class,
+            BackupListCommand.class,
+            BackupNowCommand.class,
+            BackupCommand.Save.class,
+            BackupCommand.Verify.class,
+            BackupCommand.Restore.class
+        })
 public final class BackupCommand extends CommandGroup {
 
     /** Takes a backup. */
@@ -150,6 +163,10 @@ public final class BackupCommand extends CommandGroup {
             },
             footer = {"  usher backup restore monday.backup --config usher.yaml", "  usher server --config usher.yaml"})
     static final class Restore extends RunCommand<ServerConfig> {
+        /** Does not match a key that exists but is unreadable: that complaint goes on after a comma. */
+        private static final Pattern MISSING_KEY =
+                Pattern.compile("-tls\\.key: expected a file that can be read, found none at ([^,]+)$");
+
         @Parameters(paramLabel = "FILE", description = "The backup.")
         private Path file;
 
@@ -174,6 +191,21 @@ public final class BackupCommand extends CommandGroup {
         @Override
         public String failure() {
             return "cannot restore " + file;
+        }
+
+        @Override
+        protected RuntimeException explain(ConfigurationException invalid) {
+            return invalid.complaints().stream()
+                    .map(MISSING_KEY::matcher)
+                    .filter(Matcher::find)
+                    .findFirst()
+                    .<RuntimeException>map(key -> new CommandFailedException(
+                            ExitCode.USAGE,
+                            failure(),
+                            "this command restores only the state, and this machine lacks the site's keys, such as "
+                                    + key.group(1),
+                            "run 'usher site restore " + file + "', which also restores the keys in a backup"))
+                    .orElse(invalid);
         }
 
         @Override

@@ -1,12 +1,12 @@
 package io.usher.node.command.local;
 
 import io.usher.client.WatchCall;
+import io.usher.node.backup.BackupArchive;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Progress;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.command.backup.LocalKeys;
-import io.usher.node.offline.BackupArchive;
 import io.usher.proto.v1.Backup;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ReadConsistency;

@@ -7,6 +7,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.Version;
 import io.usher.node.config.option.Configuration;
+import io.usher.node.config.option.ConfigurationException;
 import io.usher.node.config.option.Loaded;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.node.telemetry.Logging;
@@ -51,8 +52,7 @@ public abstract class RunCommand<C> implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         CommandEnvironment surroundings = CommandEnvironment.of(spec);
-        List<Loaded<C>> loaded = configuration.loadAll(
-                files.sources(surroundings.environment(), ConfigurationFlags.given(spec, configuration)));
+        List<Loaded<C>> loaded = load(surroundings);
         if (printConfig) {
             spec.commandLine().getOut().print(files.print(loaded));
             spec.commandLine().getOut().flush();
@@ -64,6 +64,20 @@ public abstract class RunCommand<C> implements Callable<Integer> {
                 .forEach(doubt -> LoggerFactory.getLogger(RunCommand.class).warn("{}", doubt));
         run(ProcessStarters.of(spec), loaded.stream().map(Loaded::config).toList());
         return ExitCode.DONE.code();
+    }
+
+    private List<Loaded<C>> load(CommandEnvironment surroundings) {
+        try {
+            return configuration.loadAll(
+                    files.sources(surroundings.environment(), ConfigurationFlags.given(spec, configuration)));
+        } catch (ConfigurationException e) {
+            throw explain(e);
+        }
+    }
+
+    /** Returns the error to show for an invalid configuration. */
+    protected RuntimeException explain(ConfigurationException invalid) {
+        return invalid;
     }
 
     private void run(ProcessStarters starters, List<C> configs) throws Exception {

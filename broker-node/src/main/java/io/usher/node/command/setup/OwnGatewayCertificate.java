@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.time.Instant;
 
 /** Issues the certificate of the gateway on a broker's machine, which has the CA and so needs no token. */
-record OwnGatewayCertificate(MachineFolders folders, String machine, Instant now) implements SetupStep {
+public record OwnGatewayCertificate(MachineFolders folders, String machine, Instant now) implements SetupStep {
     private static final int LONGEST_MACHINE = 55;
 
     private TlsDirectory directory() {

@@ -6,13 +6,14 @@ import io.usher.core.Broker;
 import io.usher.core.model.factor.Credential;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.security.UserName;
+import io.usher.node.backup.BackupArchive;
+import io.usher.node.backup.SavedMachine;
 import io.usher.node.broker.KeptFiles;
 import io.usher.node.command.setup.MachineFolders;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.factor.FactorKey;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.factor.Totp;
-import io.usher.node.offline.BackupArchive;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class KeptKeysTest {
         Path backup = kept.file("with-keys.backup");
         MachineFolders folders = new MachineFolders(root);
         SavedMachine saved =
-                SavedMachine.in(new BackupArchive(backup), PassphraseOption.read(kept.file("passphrase.txt")));
+                PassphraseOption.decrypt(new BackupArchive(backup), PassphraseOption.read(kept.file("passphrase.txt")));
 
         new RestoredFiles(folders, saved, saved.host(), "test").run();
         Path configuration = folders.configuration(Service.BROKER);

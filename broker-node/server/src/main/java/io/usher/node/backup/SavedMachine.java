@@ -1,9 +1,6 @@
-package io.usher.node.command.backup;
+package io.usher.node.backup;
 
-import io.usher.node.cli.CommandFailedException;
-import io.usher.node.cli.ExitCode;
 import io.usher.node.config.Address;
-import io.usher.node.offline.BackupArchive;
 import io.usher.node.pki.Passphrase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The encrypted part of a backup: the keys and the configuration of one broker's machine.
@@ -22,25 +20,23 @@ import java.util.List;
  * @param advertise where others reach it
  * @param files each directory before what it holds
  */
-record SavedMachine(String broker, Address listen, Address advertise, List<SavedFile> files) {
+public record SavedMachine(String broker, Address listen, Address advertise, List<SavedFile> files) {
 
-    SavedMachine {
+    public SavedMachine {
         files = List.copyOf(files);
     }
 
     /**
-     * Decrypts it.
+     * Decrypts it; empty if the passphrase is wrong or the file was modified.
      *
      * @throws IOException when the backup cannot be read or is damaged
      */
-    static SavedMachine in(BackupArchive backup, Passphrase passphrase) throws IOException {
-        byte[] bytes = passphrase
-                .decrypt(backup.encryptedKeys(), backup.stateSha256())
-                .orElseThrow(() -> new CommandFailedException(
-                        ExitCode.NOT_PERMITTED,
-                        "cannot decrypt the keys in " + backup.file(),
-                        "the passphrase is wrong, or the file has been modified",
-                        "use the passphrase with which this backup was saved"));
+    public static Optional<SavedMachine> in(BackupArchive backup, Passphrase passphrase) throws IOException {
+        Optional<byte[]> bytes = passphrase.decrypt(backup.encryptedKeys(), backup.stateSha256());
+        return bytes.isPresent() ? Optional.of(decode(bytes.get())) : Optional.empty();
+    }
+
+    private static SavedMachine decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         String broker = in.readUTF();
         Address listen = Address.parse(in.readUTF());
@@ -53,7 +49,7 @@ record SavedMachine(String broker, Address listen, Address advertise, List<Saved
     }
 
     /** Encrypts it for the backup with this state. */
-    byte[] encrypt(BackupArchive state, Passphrase passphrase, int iterations) throws IOException {
+    public byte[] encrypt(BackupArchive state, Passphrase passphrase, int iterations) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeUTF(broker);
@@ -66,11 +62,11 @@ record SavedMachine(String broker, Address listen, Address advertise, List<Saved
     }
 
     /** The name or IP address that the configuration has for its machine. */
-    String host() {
+    public String host() {
         return (listen.isWildcard() ? advertise : listen).host();
     }
 
-    List<SavedFile> filesBelow(Path root, Path directory) {
+    public List<SavedFile> filesBelow(Path root, Path directory) {
         return files.stream()
                 .filter(file -> root.resolve(file.name()).normalize().startsWith(directory.normalize()))
                 .toList();

@@ -1,9 +1,8 @@
-package io.usher.node.command.backup;
+package io.usher.node.backup;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.google.protobuf.ByteString;
-import io.usher.node.offline.BackupArchive;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * @param permissions as in {@code rw-r-----}
  * @param content empty for a directory
  */
-record SavedFile(String name, String owner, String group, String permissions, Optional<ByteString> content) {
+public record SavedFile(String name, String owner, String group, String permissions, Optional<ByteString> content) {
 
     static final String UNFINISHED = ".new";
 
@@ -74,16 +73,16 @@ record SavedFile(String name, String owner, String group, String permissions, Op
         }
     }
 
-    SavedFile withText(String text) {
+    public SavedFile withText(String text) {
         return new SavedFile(name, owner, group, permissions, Optional.of(ByteString.copyFromUtf8(text)));
     }
 
-    boolean existsIn(Path root) {
+    public boolean existsIn(Path root) {
         return Files.exists(root.resolve(name), NOFOLLOW_LINKS);
     }
 
     /** Creates it unless it exists, so that a repeated restore keeps an administrator's corrections. */
-    void restoreIn(Path root) throws IOException {
+    public void restoreIn(Path root) throws IOException {
         if (existsIn(root)) {
             return;
         }

@@ -1,4 +1,4 @@
-package io.usher.node.offline;
+package io.usher.node.backup;
 
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
@@ -71,7 +71,7 @@ public record BackupArchive(Path file) {
     }
 
     /** Opens the snapshot. */
-    InputStream state() throws IOException {
+    public InputStream state() throws IOException {
         if (!hasKeys()) {
             return Files.newInputStream(file);
         }
@@ -105,7 +105,8 @@ public record BackupArchive(Path file) {
         return entry;
     }
 
-    IOException damaged(IOException cause) {
+    /** Returns the error for an archive that cannot be read to its end. */
+    public IOException damaged(IOException cause) {
         return new IOException(file + " is not a valid backup: it is truncated or damaged", cause);
     }
 }

@@ -1,0 +1,91 @@
+package io.usher.node.api.backup;
+
+import com.google.protobuf.util.Timestamps;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.state.BrokerView;
+import io.usher.node.backup.BackupState;
+import io.usher.proto.v1.BackupStatus;
+import io.usher.proto.v1.BrokerStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The backups in the status of the cluster. */
+public final class BackupStatuses {
+
+    /** A day has up to 25 hours. */
+    private static final Duration MAX_AGE = Duration.ofHours(26);
+
+    private BackupStatuses() {}
+
+    /** Returns the status of one broker. */
+    public static BackupStatus toProto(BackupState state, Instant now) {
+        BackupStatus.Builder status = BackupStatus.newBuilder()
+                .setScheduled(state.isScheduled())
+                .setRunning(state.isRunning())
+                .setCount(state.stored().size())
+                .setError(state.error().orElse(""))
+                .setIncludesKeys(state.includesKeys())
+                .addAllOmittedFiles(state.omitted());
+        state.latest()
+                .ifPresent(latest -> status.setLatestFile(latest.file().toString())
+                        .setLatestTime(Timestamps.fromMillis(latest.time().toEpochMilli()))
+                        .setLatestBytes(latest.bytes())
+                        .setOverdue(latest.time().plus(MAX_AGE).isBefore(now)));
+        return status.build();
+    }
+
+    /** Warns of a site without a schedule. One without roles is a demo, which listens on loopback only. */
+    public static List<String> warnings(BrokerView view) {
+        boolean isMissing = view.featureLevel().covers(FeatureLevel.HEALTH)
+                && !view.roles().grants().isEmpty()
+                && !isScheduled(view);
+        return isMissing ? List.of("backups are not scheduled; run 'usher backup schedule'") : List.of();
+    }
+
+    /** Returns one sentence for each problem with the backups of the brokers that answered. */
+    public static List<String> warnings(List<BrokerStatus> brokers) {
+        List<String> warnings = new ArrayList<>();
+        List<String> holders = new ArrayList<>();
+        for (BrokerStatus broker : brokers) {
+            BackupStatus backups = broker.getBackups();
+            if (backups.getScheduled()) {
+                problem("broker " + broker.getBroker(), backups).ifPresent(warnings::add);
+                if (backups.getCount() > 0 && !backups.getOverdue()) {
+                    holders.add(broker.getBroker());
+                }
+            }
+        }
+        if (holders.size() == 1
+                && brokers.size() > 1
+                && brokers.stream().noneMatch(broker -> broker.getBackups().getRunning())) {
+            warnings.add("only broker " + holders.get(0) + " reports a recent backup; copy it to another machine");
+        }
+        return warnings;
+    }
+
+    /** Whether the site's configuration schedules backups. */
+    public static boolean isScheduled(BrokerView view) {
+        return ISSET;
+    }
+
+    private static Optional<String> problem(String broker, BackupStatus backups) {
+        String latest = backups.hasLatestTime()
+                ? "the latest backup of " + broker + " is from " + Timestamps.toString(backups.getLatestTime())
+                : broker + " has no backup yet";
+        if (!backups.getError().isEmpty()) {
+            return Optional.of(latest + ", and its last attempt failed: " + backups.getError());
+        }
+        if (backups.getOverdue() || backups.getCount() == 0) {
+            return Optional.of(latest + "; see 'usher backup list'");
+        }
+        if (backups.getOmittedFilesCount() > 0) {
+            return Optional.of("the backups of " + broker + " lack " + String.join(", ", backups.getOmittedFilesList())
+                    + ", which its gateway needs; give the user usher read access, or move the setting to"
+                    + " 'usher site config'");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,114 @@
+package io.usher.node.broker;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.state.BrokerView;
+import io.usher.core.state.StateImage;
+import io.usher.node.api.BackupGrpc;
+import io.usher.node.api.backup.BackupStarts;
+import io.usher.node.api.backup.BackupStatuses;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.error.StatusMapping;
+import io.usher.node.backup.BackupDirectory;
+import io.usher.node.backup.BackupSchedule;
+import io.usher.node.backup.BackupWriter;
+import io.usher.node.backup.BrokerMachine;
+import io.usher.node.backup.ScheduledBackups;
+import io.usher.node.backup.SiteFiles;
+import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.configstore.ConfigStore;
+import io.usher.node.peer.BackupLink;
+import io.usher.node.pki.Passphrase;
+import io.usher.node.replication.Freshness;
+import io.usher.node.siteconfig.section.BackupSection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Connects scheduled backups with the site's configuration, the disk, the API and the other brokers. */
+record BackupWiring(Calls calls, BrokerServices.Foundation parts, ScheduledBackups backups) {
+
+    private static final Duration TICK = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Follows the schedule from now on. */
+    static BackupWiring begin(Calls calls, BrokerServices.Foundation parts, BrokerThreads threads, CloseStack open) {
+        ConfigStore store = SiteConfigWiring.store(parts.config(), parts.replication(), parts.channels(), threads);
+        // Its own thread, since a backup's disk may hang without any harm to the broker.
+        ExecutorService worker = Executors.newSingleThreadExecutor(new ThreadFactoryBuilder()
+                .setNameFormat(parts.config().siteId() + "/backups")
+                .setDaemon(true)
+                .build());
+        open.addAll(worker::shutdownNow);
+        ScheduledBackups backups =
+                new ScheduledBackups(new SiteSource(calls, store), writer(parts.config()), calls.clock(), worker);
+        threads.repeat(
+                TICK,
+                () -> calls.open(TICK)
+                        .read(Freshness.STALE, BackupWiring::settings)
+                        .thenAccept(found -> backups.tick(found.value())));
+        return new BackupWiring(calls, parts, backups);
+    }
+
+    private static Optional<?> settings(BrokerView view) {
+        return BackupStatuses.isScheduled(view) ? Optional.of(view.config().changed()) : Optional.empty();
+    }
+
+    /** Like the access record, backups leave twice the space that a broker needs to start. */
+    private static BackupWriter writer(ServerConfig config) {
+        Path storage = config.storage().directory().toAbsolutePath().normalize();
+        BackupDirectory directory = new BackupDirectory(
+                Path.of(storage + "-backups"),
+                new SiteId(config.siteId()),
+                config.brokerId(),
+                2 * config.storage().minimumFreeBytes());
+        Optional<BrokerMachine> machine = config.security()
+                .tlsDirectory()
+                .flatMap(certificates -> SiteFiles.around(storage, certificates.toAbsolutePath()))
+                .map(files -> new BrokerMachine(
+                        config.brokerId(), config.api().listen(), config.api().advertise(), files));
+        return new BackupWriter(directory, machine, Passphrase.ITERATIONS);
+    }
+
+    BackupGrpc forClients() {
+        return new BackupGrpc(calls, new BackupStarts(calls, backups::start, this::others));
+    }
+
+    BackupStarts forPeers() {
+        return new BackupStarts(calls, backups::start, List::of);
+    }
+
+    private List<BackupStarts.OtherBroker> others() {
+        return parts.replication().members().all().stream()
+                .filter(peer -> !peer.id().value().equals(parts.config().brokerId()))
+                .<BackupStarts.OtherBroker>map(peer -> new BackupLink(peer, parts.channels()))
+                .toList();
+    }
+
+    private record SiteSource(Calls calls, ConfigStore store) implements ScheduledBackups.Source {
+        @Override
+        public Optional<BackupSchedule> schedule() throws IOException {
+            return BackupSchedule.of(await(store.read(BackupSection.SECTION, Freshness.LINEARIZABLE)));
+        }
+
+        @Override
+        public StateImage image() throws IOException {
+            return await(calls.open(READ_TIMEOUT).read(Freshness.LINEARIZABLE, BrokerView::image))
+                    .value();
+        }
+
+        private static <T> T await(CompletionStage<T> read) throws IOException {
+            try {
+                return read.toCompletableFuture().join();
+            } catch (CompletionException e) {
+                throw new IOException("cannot read the site's state: " + StatusMapping.plainText(e), e);
+            }
+        }
+    }
+}
