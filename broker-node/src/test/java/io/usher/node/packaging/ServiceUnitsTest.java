@@ -28,6 +28,12 @@ class ServiceUnitsTest {
     }
 
     @Test
+    void theBrokerCanWriteItsBackups() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/main/package/systemd/usher-broker.service")))
+                .contains("StateDirectory=usher usher-tls usher-backups");
+    }
+
+    @Test
     void theGatewayHasItsOwnUserAndSeesNothingOfTheBroker() throws IOException {
         assertThat(Files.readAllLines(Path.of("src/main/package/systemd/usher-gateway.service")))
                 .contains("User=usher-gateway", "Group=usher-gateway")

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +33,7 @@ class RestoreIT {
     private Path folder;
 
     @Test
-    void aSiteComesBackFromOneFileAndThenMovesToOtherAddresses() throws Exception {
+    void aSiteComesBackFromAScheduledBackupAndThenMovesToOtherAddresses() throws Exception {
         try (SetUpSite site = new SetUpSite(folder)) {
             try {
                 site.create();
@@ -43,6 +44,7 @@ class RestoreIT {
                 secondFactor.useACodeAt("m1");
 
                 site.machine("m2").setUp(joinCommand(site));
+                aNewBrokerBacksUpByItself(site);
                 site.usher("pool create after-the-backup");
                 moveToOtherAddresses(site);
                 secondFactor.awaitKeyAt("m2");
@@ -58,9 +60,12 @@ class RestoreIT {
         Machine m1 = site.machine("m1");
         Path passphrase = Files.writeString(folder.resolve("passphrase"), "correct horse battery staple\n");
         String backup = folder.resolve("site.backup") + " --passphrase-file " + passphrase;
-        assertThat(m1.usher("backup save --replace " + backup + " --root " + m1.root()))
-                .doesNotContain("warning");
-        HttpClient browser = site.browser("m1").build();
+        assertThat(m1.usher("backup save " + backup + " --root " + m1.root())).doesNotContain("warning");
+        assertThat(site.usher("cluster status")).contains("backups are not scheduled");
+        String scheduled = site.usher("backup schedule -o wide --passphrase-file " + passphrase);
+        assertThat(scheduled).contains("VERIFIED").doesNotContain("warning");
+        assertThat(site.usher("cluster status")).doesNotContain("backup");
+        Files.copy(latestOf("m1", scheduled), folder.resolve("site.backup"), StandardCopyOption.REPLACE_EXISTING);
 
         Machine spare = site.machine("spare");
         assertThat(spare.attempt("site restore " + backup + " --address " + spare.address() + " --root " + spare.root())
@@ -74,7 +79,26 @@ class RestoreIT {
         assertThat(m1.usher("site restore " + backup + " --root " + m1.root())).contains("Site bremen is restored");
 
         awaitDesktop(site, "alice");
-        awaitPortal(browser, site.portal("m1"));
+        awaitPortal(site.browser("m1").build(), site.portal("m1"));
+    }
+
+    /** The passphrase is a secret of the site's configuration, so this also shows that those were restored. */
+    private void aNewBrokerBacksUpByItself(SetUpSite site) throws Exception {
+        Machine home = site.machine("home");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(home.attempt("backup list").output())
+                        .containsPattern("m1 +VERIFIED")
+                        .containsPattern("m2 +VERIFIED"));
+
+        Path extra = latestOf("m2", site.usher("backup now -o wide"));
+
+        assertThat(extra.toString()).endsWith("_extra.backup");
+        assertThat(site.usher("backup verify " + extra + " --passphrase-file " + folder.resolve("passphrase")))
+                .contains("The passphrase opens the site's keys and the configuration of broker m2");
+    }
+
+    private static Path latestOf(String broker, String table) {
+        return Path.of(SetUpSite.find(table, "\\S+/var/lib/usher-backups/bremen_" + broker + "_\\S+"));
     }
 
     private static void moveToOtherAddresses(SetUpSite site) throws Exception {

@@ -161,6 +161,16 @@ class SiteRestoreTest {
     }
 
     @Test
+    void restoringOnlyTheStateWithoutTheKeysNamesSiteRestore() throws IOException {
+        MoreFiles.deleteDirectoryContents(tls(Service.BROKER).path());
+
+        Run run = usher("backup", "restore", "site.backup", "--config=" + folders().configuration(Service.BROKER));
+
+        assertThat(run.code()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).hasLineCount(1).contains("run 'usher site restore site.backup'");
+    }
+
+    @Test
     void refusesAWrongOrMissingPassphrase() throws IOException {
         saveAndLoseTheMachine();
         assertThat(verify().out()).contains("harbour", "The passphrase opens", "broker m1");

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.backup.BackupState;
+import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.proto.v1.BackupStatus;
 import io.usher.proto.v1.BrokerStatus;
 import java.time.Duration;
@@ -68,7 +69,7 @@ public final class BackupStatuses {
 
     /** Whether the site's configuration schedules backups. */
     public static boolean isScheduled(BrokerView view) {
-        return ISSET;
+        return view.config().find(BackupSection.PASSPHRASE.name()).isPresent();
     }
 
     private static Optional<String> problem(String broker, BackupStatus backups) {
