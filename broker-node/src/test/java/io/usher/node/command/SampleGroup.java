@@ -2,8 +2,12 @@ package io.usher.node.command;
 
 import io.usher.core.PolicyReplay;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.state.BrokerView;
+import io.usher.node.api.backup.BackupStatuses;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
+import io.usher.node.backup.BackupState;
+import io.usher.node.backup.StoredBackup;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
@@ -13,6 +17,7 @@ import io.usher.node.replication.ReplicaStatus.DiskSpace;
 import io.usher.node.replication.ReplicaStatus.PeerContact;
 import io.usher.node.replication.StateDigestAt;
 import io.usher.proto.v1.BrokerStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +65,26 @@ final class SampleGroup implements LocalReplica, OtherBrokers {
                 .thenApply(found -> new StateDigestAt(found.applied().index(), found.value()));
     }
 
+    /** Once backups are scheduled, each broker has one, except that the disk of b3 is too small for a year's. */
+    private Optional<BackupState> backupsOf(String id) {
+        BrokerView view = broker.read(Freshness.STALE, Deadline.after(Duration.ofSeconds(5)), found -> found)
+                .toCompletableFuture()
+                .join()
+                .value();
+        Path file = Path.of("/var/lib/usher-backups/bremen_" + id + "_20260301T120000Z.backup");
+        List<StoredBackup> stored = List.of(new StoredBackup(file, Run.NOW, false, 14_500));
+        boolean isFull = id.equals("b3") && view.config().values("backups.keep").contains("365");
+        Optional<String> error = isFull ? Optional.of("No space left on device") : Optional.empty();
+        return BackupStatuses.isScheduled(view)
+                ? Optional.of(new BackupState(true, false, stored, error, true, List.of()))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<BackupState> backups() {
+        return backupsOf("b1");
+    }
+
     /** All serve clients at one address, where this one answers for them. */
     @Override
     public SortedMap<BrokerId, Addresses> known() {
@@ -73,8 +98,9 @@ final class SampleGroup implements LocalReplica, OtherBrokers {
     @Override
     public CompletionStage<BrokerStatus> ask(BrokerId id, Deadline deadline) {
         boolean isBehind = id.value().equals("b3");
-        return CompletableFuture.completedFuture(BrokerStatus.newBuilder()
-                .setBroker(id.value())
+        BrokerStatus.Builder status = BrokerStatus.newBuilder();
+        backupsOf(id.value()).ifPresent(state -> status.setBackups(BackupStatuses.toProto(state, Run.NOW)));
+        return CompletableFuture.completedFuture(status.setBroker(id.value())
                 .setApiAddress(address)
                 .setPeerAddress(id + ".example:7401")
                 .setRole(BrokerStatus.Role.ROLE_SECONDARY)

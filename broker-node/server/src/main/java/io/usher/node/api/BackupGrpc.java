@@ -16,6 +16,7 @@ import io.usher.proto.v1.SaveBackupRequest;
 import io.usher.proto.v1.SaveBackupResponse;
 import io.usher.proto.v1.StartBackupsRequest;
 import io.usher.proto.v1.StartBackupsResponse;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -33,6 +34,11 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
     private final Calls calls;
     private final BackupStarts starts;
     private final ThreadPoolExecutor thread;
+
+    /** For a broker without a disk, which takes no scheduled backups. */
+    public BackupGrpc(Calls calls) {
+        this(calls, new BackupStarts(calls, onlyIfDue -> {}, List::of));
+    }
 
     public BackupGrpc(Calls calls, BackupStarts starts) {
         this.starts = starts;

@@ -79,7 +79,7 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
     }
 
     /** Counts the two kinds separately, so that a series of extra backups cannot displace the daily ones. */
-    void prune(int keep, boolean isExtra, Instant now) throws IOException {
+    void prune(long keep, boolean isExtra, Instant now) throws IOException {
         for (StoredBackup old : list(now).stream()
                 .filter(backup -> backup.isExtra() == isExtra)
                 .skip(keep)

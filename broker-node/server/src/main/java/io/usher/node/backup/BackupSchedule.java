@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param keep how many daily backups each broker keeps, and how many extra ones
  */
-public record BackupSchedule(LocalTime time, ZoneId zone, int keep, String passphrase) {
+public record BackupSchedule(LocalTime time, ZoneId zone, long keep, String passphrase) {
 
     /** Returns the schedule in the values of its section; empty if backups are off. */
     public static Optional<BackupSchedule> of(ConfigValues values) {

@@ -1,6 +1,5 @@
 package io.usher.node.broker;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
@@ -19,11 +18,14 @@ import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.peer.BackupLink;
 import io.usher.node.pki.Passphrase;
+import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.siteconfig.section.BackupSection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -32,28 +34,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Connects scheduled backups with the site's configuration, the disk, the API and the other brokers. */
-record BackupWiring(Calls calls, BrokerServices.Foundation parts, ScheduledBackups backups) {
+record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
 
     private static final Duration TICK = Duration.ofSeconds(5);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Follows the schedule from now on. */
-    static BackupWiring begin(Calls calls, BrokerServices.Foundation parts, BrokerThreads threads, CloseStack open) {
+    static BackupWiring begin(BrokerServices.Foundation parts, BrokerThreads threads, CloseStack open) {
         ConfigStore store = SiteConfigWiring.store(parts.config(), parts.replication(), parts.channels(), threads);
         // Its own thread, since a backup's disk may hang without any harm to the broker.
-        ExecutorService worker = Executors.newSingleThreadExecutor(new ThreadFactoryBuilder()
-                .setNameFormat(parts.config().siteId() + "/backups")
-                .setDaemon(true)
-                .build());
+        ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
+            Thread thread = new Thread(task, parts.config().siteId() + "/backups");
+            thread.setDaemon(true);
+            return thread;
+        });
         open.addAll(worker::shutdownNow);
-        ScheduledBackups backups =
-                new ScheduledBackups(new SiteSource(calls, store), writer(parts.config()), calls.clock(), worker);
-        threads.repeat(
-                TICK,
-                () -> calls.open(TICK)
-                        .read(Freshness.STALE, BackupWiring::settings)
-                        .thenAccept(found -> backups.tick(found.value())));
-        return new BackupWiring(calls, parts, backups);
+        ScheduledBackups backups = new ScheduledBackups(
+                new SiteSource(parts.replication(), store), writer(parts.config()), InstantSource.system(), worker);
+        Runnable tick = () -> parts.replication()
+                .read(Freshness.STALE, Deadline.after(TICK), BackupWiring::settings)
+                .thenAccept(found -> backups.tick(found.value()));
+        threads.repeat(TICK, tick);
+        return new BackupWiring(parts, backups);
     }
 
     private static Optional<?> settings(BrokerView view) {
@@ -76,11 +78,11 @@ record BackupWiring(Calls calls, BrokerServices.Foundation parts, ScheduledBacku
         return new BackupWriter(directory, machine, Passphrase.ITERATIONS);
     }
 
-    BackupGrpc forClients() {
+    BackupGrpc forClients(Calls calls) {
         return new BackupGrpc(calls, new BackupStarts(calls, backups::start, this::others));
     }
 
-    BackupStarts forPeers() {
+    BackupStarts forPeers(Calls calls) {
         return new BackupStarts(calls, backups::start, List::of);
     }
 
@@ -91,7 +93,7 @@ record BackupWiring(Calls calls, BrokerServices.Foundation parts, ScheduledBacku
                 .toList();
     }
 
-    private record SiteSource(Calls calls, ConfigStore store) implements ScheduledBackups.Source {
+    private record SiteSource(ReplicatedBroker broker, ConfigStore store) implements ScheduledBackups.Source {
         @Override
         public Optional<BackupSchedule> schedule() throws IOException {
             return BackupSchedule.of(await(store.read(BackupSection.SECTION, Freshness.LINEARIZABLE)));
@@ -99,7 +101,7 @@ record BackupWiring(Calls calls, BrokerServices.Foundation parts, ScheduledBacku
 
         @Override
         public StateImage image() throws IOException {
-            return await(calls.open(READ_TIMEOUT).read(Freshness.LINEARIZABLE, BrokerView::image))
+            return await(broker.read(Freshness.LINEARIZABLE, Deadline.after(READ_TIMEOUT), BrokerView::image))
                     .value();
         }
 

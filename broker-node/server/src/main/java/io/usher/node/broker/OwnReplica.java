@@ -2,6 +2,8 @@ package io.usher.node.broker;
 
 import io.usher.node.accessrecord.AccessRecord;
 import io.usher.node.api.membership.LocalReplica;
+import io.usher.node.backup.BackupState;
+import io.usher.node.backup.ScheduledBackups;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.feed.MissedArrivals;
 import io.usher.node.pki.AuthorityFiles;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * This broker's replica, with all problems of this machine that an operator should correct. Thread-safe.
@@ -35,7 +38,8 @@ record OwnReplica(
         AccessRecord record,
         List<Path> certificates,
         Optional<TlsDirectory> authority,
-        long minimumFreeBytes)
+        long minimumFreeBytes,
+        Supplier<BackupState> backupState)
         implements LocalReplica {
 
     static OwnReplica of(
@@ -58,7 +62,18 @@ record OwnReplica(
                 record,
                 List.copyOf(files),
                 config.security().tlsDirectory().map(TlsDirectory::new),
-                config.storage().minimumFreeBytes());
+                config.storage().minimumFreeBytes(),
+                () -> BackupState.NONE);
+    }
+
+    OwnReplica with(ScheduledBackups backups) {
+        return new OwnReplica(
+                replication, belonging, arrivals, record, certificates, authority, minimumFreeBytes, backups::state);
+    }
+
+    @Override
+    public Optional<BackupState> backups() {
+        return Optional.of(backupState.get());
     }
 
     @Override

@@ -240,7 +240,8 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
             Path filler = directory.resolveSibling("filler");
             Files.write(filler, new byte[(int) (directory.toFile().getUsableSpace() - left)]);
 
-            elapse(backups, Duration.ofDays(1));
+            now = now.plus(Duration.ofDays(1));
+            backups.tick(schedule());
 
             assertThat(files()).containsExactly("0327T1200", "0328T0130");
             assertThat(directory.toFile().getUsableSpace()).isEqualTo(left);

@@ -42,12 +42,12 @@ public final class BackupSection implements ConfigSection {
                     temporal("ZONE", "a time zone, such as Europe/Berlin", ZoneId::of),
                     ZoneId.of("UTC"),
                     "The time zone of that time, such as Europe/Berlin."));
-    public static final ConfigKey<Integer> KEEP = ConfigKey.of(
+    public static final ConfigKey<Long> KEEP = ConfigKey.of(
             "Backups to keep",
             Option.withDefault(
                     "backups.keep",
-                    OptionTypes.integer(1, 366),
-                    7,
+                    OptionTypes.number(1, 366),
+                    7L,
                     "How many daily backups each broker keeps. It keeps as many extra ones."));
 
     private BackupSection() {}

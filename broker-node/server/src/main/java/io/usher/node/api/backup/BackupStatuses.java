@@ -40,7 +40,7 @@ public final class BackupStatuses {
 
     /** Warns of a site without a schedule. One without roles is a demo, which listens on loopback only. */
     public static List<String> warnings(BrokerView view) {
-        boolean isMissing = view.featureLevel().covers(FeatureLevel.HEALTH)
+        boolean isMissing = view.featureLevel().covers(FeatureLevel.SITE_CONFIG)
                 && !view.roles().grants().isEmpty()
                 && !isScheduled(view);
         return isMissing ? List.of("backups are not scheduled; run 'usher backup schedule'") : List.of();
