@@ -89,7 +89,7 @@ final class CommandCatalog {
             group(
                     "Operations",
                     new Entry("cluster", ClusterCommand.class, "Show the health of the brokers"),
-                    new Entry("backup", BackupCommand.class, "Save, verify or restore a backup"),
+                    new Entry("backup", BackupCommand.class, "Schedule, list, verify or restore backups"),
                     new Entry("schedule", ScheduleCommand.class, "Schedule maintenance of pools"),
                     new Entry("branding", BrandingCommand.class, "Set the portal's name, logo, color and notices"),
                     new Entry("notification", NotificationCommand.class, "Get notified of full pools and lost hosts"),

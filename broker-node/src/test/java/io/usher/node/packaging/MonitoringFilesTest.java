@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.usher.node.api.server.CallMetrics;
+import io.usher.node.backup.BackupState;
+import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetricsTest;
 import io.usher.node.replication.client.CommandMetrics;
 import java.io.IOException;
@@ -115,7 +117,11 @@ class MonitoringFilesTest {
                 "usher_gateway_windows_exporter_up",
                 "usher_gateway_clients_admitted_total",
                 "usher_gateway_clients_refused_total");
-        return Stream.of(figures, counted, gateways).flatMap(names -> names).collect(Collectors.toSet());
+        Stream<String> backups = new BackupMetrics(() -> BackupState.NONE)
+                .collect().stream().map(metric -> metric.getMetadata().getPrometheusName());
+        return Stream.of(figures, counted, gateways, backups)
+                .flatMap(names -> names)
+                .collect(Collectors.toSet());
     }
 
     private static Stream<String> names(MetricSnapshot metric) {

@@ -15,9 +15,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.usher.client.SiteClient;
 import io.usher.node.api.server.CallMetrics;
+import io.usher.node.backup.BackupState;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.acme.CertificateMetrics;
+import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetricsTest;
 import io.usher.node.http.ConnectionMetrics;
 import io.usher.node.rdp.ListenerCounters;
@@ -78,6 +80,7 @@ final class MetricsPage {
 
     private static List<List<String>> broker() throws ReflectiveOperationException {
         List<List<String>> rows = new ArrayList<>(scraped(BrokerMetricsTest.metricsOfPrimary()));
+        rows.addAll(scraped(new BackupMetrics(() -> BackupState.NONE).collect()));
         rows.addAll(scraped(new ConnectionMetrics(() -> new Figures(0, 0, 0)).collect()));
         rows.addAll(declared(new CallMetrics()));
         rows.addAll(declared(new CommandMetrics()));

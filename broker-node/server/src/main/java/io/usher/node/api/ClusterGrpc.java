@@ -6,6 +6,7 @@ import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.backup.BackupStatuses;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.StatusMapping;
@@ -162,6 +163,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
                     .addAllWarnings(ClusterWarnings.of(all, known.disabled()))
                     .addAllWarnings(known.warnings())
+                    .addAllWarnings(BackupStatuses.warnings(picture.brokers()))
                     .addAllWarnings(known.power().with(picture.brokers()))
                     .build();
         }
@@ -185,6 +187,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setClockTime(Timestamps.fromMillis(System.currentTimeMillis()))
                     .setLogTime(Times.of(calls.logTime()))
                     .setUptime(Times.of(uptime.isNegative() ? Duration.ZERO : uptime));
+            Instant now = calls.clock().instant();
+            replica.backups().ifPresent(backups -> shown.setBackups(BackupStatuses.toProto(backups, now)));
             return new Own(status, shown.build());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -214,7 +218,11 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                             .filter(broker -> !broker.settings().enabled())
                             .map(broker -> broker.id().value())
                             .toList(),
-                    Stream.of(HealthWarnings.of(view), GatewayWarnings.of(view), SecurityWarnings.of(view))
+                    Stream.of(
+                                    HealthWarnings.of(view),
+                                    GatewayWarnings.of(view),
+                                    SecurityWarnings.of(view),
+                                    BackupStatuses.warnings(view))
                             .flatMap(List::stream)
                             .toList(),
                     PowerWarnings.of(view),

@@ -5,7 +5,6 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.accessrecord.AccessRecord;
 import io.usher.node.api.AllServices;
-import io.usher.node.api.BackupGrpc;
 import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
@@ -106,6 +105,7 @@ final class BrokerServices {
     private final CloseStack open;
     private final FactorKeyFiles factorKeys;
     private final Succession succession;
+    private final BackupWiring backups;
     private final ConfigHooks configHooks = new ConfigHooks();
 
     /** The parts that the services of a broker need. */
@@ -127,6 +127,7 @@ final class BrokerServices {
         this.parts = parts;
         this.threads = threads;
         this.open = open;
+        this.backups = BackupWiring.begin(parts, threads, open);
         this.succession = new Succession(parts.replication(), parts.channels());
         this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
     }
@@ -154,7 +155,7 @@ final class BrokerServices {
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
         BrokersAndSite brokers = brokers(calls, watches, others);
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
-        serveBrokers(cluster, brokers, new LocalAgents(calls, notices), rotation);
+        serveBrokers(calls, cluster, brokers, new LocalAgents(calls, notices), rotation);
         Authorization door = door(calls, rotation);
         List<BindableService> own = List.of(
                 brokers.forClients(),
@@ -165,7 +166,7 @@ final class BrokerServices {
                 open.add(new WhatIfGrpc(calls)),
                 replay(calls),
                 ReportWiring.serve(calls, parts, threads, open),
-                open.add(new BackupGrpc(calls)),
+                open.add(backups.forClients(calls)),
                 cluster,
                 new SignInGrpc(calls, door),
                 enrollment(calls),
@@ -294,7 +295,8 @@ final class BrokerServices {
     }
 
     /** Serves other brokers in the same way as clients, except that a call of another broker is not forwarded again. */
-    private void serveBrokers(ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents, RotationWiring rotation)
+    private void serveBrokers(
+            Calls calls, ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents, RotationWiring rotation)
             throws IOException {
         JoiningBrokers joiningBrokers = services.joiningBrokers();
         MembershipService members = new MembershipService(
@@ -310,6 +312,7 @@ final class BrokerServices {
                         services.attemptsForPeers(),
                         services.gatewayTests(),
                         members,
+                        backups.forPeers(calls),
                         succession.probes(),
                         new AccessRecordService(parts.record()),
                         new QuestionService(agents),
@@ -368,7 +371,8 @@ final class BrokerServices {
     }
 
     private OwnReplica replica() {
-        return OwnReplica.of(parts.replication(), parts.belonging(), parts.arrivals(), parts.record(), parts.config());
+        return OwnReplica.of(parts.replication(), parts.belonging(), parts.arrivals(), parts.record(), parts.config())
+                .with(backups.backups());
     }
 
     private ClusterGrpc cluster(Calls calls, PeerStatuses others) throws IOException {

@@ -10,6 +10,7 @@ import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
+import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetrics;
 import io.usher.node.http.ConnectionMetrics;
 import io.usher.node.telemetry.BuildVersion;
@@ -46,6 +47,7 @@ final class MonitoringWiring {
     MonitoringPort open(Address listen, ApiServerSettings api, Authorization door, Health health) throws IOException {
         PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(new ConnectionMetrics(clients::connections));
+        registry.register(new BackupMetrics(replica.backupState()));
         registry.register(server.metrics());
         replica.replication().registerMetrics(registry);
         registry.register(new BrokerMetrics(

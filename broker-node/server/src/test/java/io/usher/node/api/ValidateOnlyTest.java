@@ -73,6 +73,7 @@ class ValidateOnlyTest {
             Map.entry("RenewCertificate", "it changes no setting"),
             Map.entry("FollowRotation", "it reports what is so"),
             Map.entry("SaveBackup", "it changes nothing"),
+            Map.entry("StartBackups", "it changes no setting"),
             Map.entry("Forecast", "it changes nothing"),
             Map.entry("ForecastWeek", "it changes nothing"),
             Map.entry("Replay", "it changes nothing"),

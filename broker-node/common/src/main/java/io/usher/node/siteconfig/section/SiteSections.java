@@ -26,6 +26,7 @@ public final class SiteSections {
         // Notifications
 
         // Backups
+        all.add(BackupSection.SECTION);
 
         return all;
     }

@@ -61,6 +61,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
     private static final Map<String, MethodDescriptor<?, ?>> METHODS = Stream.concat(
                     Stream.of(
                             BackupServiceGrpc.getSaveBackupMethod(),
+                            BackupServiceGrpc.getStartBackupsMethod(),
                             EnrollmentServiceGrpc.getCreateJoinTokenMethod(),
                             EnrollmentServiceGrpc.getListJoinTokensMethod(),
                             EnrollmentServiceGrpc.getRevokeJoinTokenMethod(),

@@ -149,7 +149,7 @@ public final class AccessTable {
         rows(GatewayConfigServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "SyncGatewayConfig");
         rows(SharedAddressServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetSharedAddress", "RemoveSharedAddress");
         rows(SharedAddressServiceGrpc.SERVICE_NAME, roles(Role.PORTAL), "GetPortalIdentity");
-        rows(BackupServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SaveBackup");
+        rows(BackupServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SaveBackup", "StartBackups");
         rows(ClusterServiceGrpc.SERVICE_NAME, READERS, "GetClusterStatus", "GetBrokerStatus", "GetStateDigest");
         rows(ClusterServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetLogTime");
         rows(RoleServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "GrantRole", "RevokeRole");
