@@ -17,6 +17,7 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.DecisionRule;
@@ -44,6 +45,9 @@ public sealed interface Answer extends Reply {
 
     /** The entry of the role table after the command. */
     record RoleAnswer(RoleGrant grant) implements Answer {}
+
+    /** The credential after the command. */
+    record CredentialAnswer(ProgramCredential credential) implements Answer {}
 
     /** The join token after the command. */
     record JoinTokenAnswer(JoinToken token) implements Answer {}

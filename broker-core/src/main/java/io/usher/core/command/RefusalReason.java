@@ -60,6 +60,10 @@ public enum RefusalReason {
     KEY_NOT_ENROLLED,
     /** The login of the person is too old to be renewed. */
     LOGIN_EXPIRED,
+    /** A credential has that id. */
+    CREDENTIAL_EXISTS,
+    /** No credential has that id. */
+    CREDENTIAL_NOT_FOUND,
     /** The site's CA is being rotated. */
     ROTATION_IN_PROGRESS,
     /** No rotation of the site's CA is in the phase that the command is for. */

@@ -9,6 +9,7 @@ import io.usher.core.decide.authority.RotationDecider;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.CommandTable.Handler;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.CredentialDecider;
 import io.usher.core.decide.enrollment.RenewalDecider;
 import io.usher.core.decide.factor.SecondFactorDecider;
 import io.usher.core.decide.health.HealthDecider;
@@ -25,6 +26,7 @@ public final class Deciders {
 
     private static final SortedMap<String, Handler> HANDLERS = byCommand(
             AcmeDecider.COMMANDS,
+            CredentialDecider.COMMANDS,
             ActionDecider.COMMANDS,
             AssignmentDecider.COMMANDS,
             BindingDecider.COMMANDS,

@@ -99,6 +99,9 @@ public sealed interface Event {
         }
     }
 
+    /** The facts about the credentials of programs. */
+    sealed interface CredentialEvent extends Event permits CredentialChanged {}
+
     /** The facts about a rotation of the site's CAs. */
     sealed interface RotationEvent extends Event permits RenewalConfirmed, RotationChanged {}
 

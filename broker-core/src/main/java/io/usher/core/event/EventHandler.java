@@ -41,6 +41,8 @@ public interface EventHandler {
 
     void handle(RenewalConfirmed event);
 
+    void handle(CredentialChanged event);
+
     void handle(Event.PoolChanged event);
 
     void handle(Event.SeatCostLearned event);

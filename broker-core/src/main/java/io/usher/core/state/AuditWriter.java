@@ -8,6 +8,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.event.AccountsLinked;
+import io.usher.core.event.CredentialChanged;
 import io.usher.core.event.Event;
 import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.HostChange;
@@ -173,6 +174,8 @@ public final class AuditWriter {
             before.security().linkedAccounts().all().stream()
                     .filter(linked -> e.removed().contains(linked.id()))
                     .forEach(linked -> add("users/" + linked.user(), "account", "linked", ""));
+        } else if (event instanceof CredentialChanged e) {
+            differ("credentials/" + e.id(), before.roles().credential(e.id().value()), e.credential());
         } else if (event instanceof Event.JoinTokenChanged e) {
             take(e.token());
         } else if (event instanceof Event.JoinTokenRemoved e) {

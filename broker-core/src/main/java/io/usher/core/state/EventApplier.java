@@ -1,11 +1,11 @@
 package io.usher.core.state;
 
+import io.usher.core.event.CredentialChanged;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.ActionChanged;
 import io.usher.core.event.Event.BindingChanged;
 import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.event.Event.BrokerChanged;
-import io.usher.core.event.Event.CertificatesRevoked;
 import io.usher.core.event.Event.CursorMoved;
 import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.FolderChanged;
@@ -15,8 +15,6 @@ import io.usher.core.event.Event.GroupsForgotten;
 import io.usher.core.event.Event.GroupsLearned;
 import io.usher.core.event.Event.HostChanged;
 import io.usher.core.event.Event.HostRemoved;
-import io.usher.core.event.Event.JoinTokenChanged;
-import io.usher.core.event.Event.JoinTokenRemoved;
 import io.usher.core.event.Event.NotificationChanged;
 import io.usher.core.event.Event.NotificationRuleChanged;
 import io.usher.core.event.Event.NotificationRuleDeleted;
@@ -26,8 +24,6 @@ import io.usher.core.event.Event.QueueEntryChanged;
 import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.event.Event.ResourceChanged;
 import io.usher.core.event.Event.ResourceDeleted;
-import io.usher.core.event.Event.RoleGranted;
-import io.usher.core.event.Event.RoleRevoked;
 import io.usher.core.event.Event.ScalingAdvised;
 import io.usher.core.event.Event.ScalingEased;
 import io.usher.core.event.Event.ScalingWatched;
@@ -35,7 +31,6 @@ import io.usher.core.event.Event.ScheduleChanged;
 import io.usher.core.event.Event.ScheduleDeleted;
 import io.usher.core.event.Event.SeatCostLearned;
 import io.usher.core.event.Event.SessionChanged;
-import io.usher.core.event.Event.SignInCreated;
 import io.usher.core.event.Event.SignInEvent;
 import io.usher.core.event.Event.SignInRemoved;
 import io.usher.core.event.Event.SiteChanged;
@@ -125,17 +120,22 @@ final class EventApplier implements EventHandler {
     }
 
     @Override
-    public void handle(RoleGranted event) {
+    public void handle(Event.RoleGranted event) {
         state.security.putRoles(state.roles().with(event.grant()));
     }
 
     @Override
-    public void handle(RoleRevoked event) {
+    public void handle(Event.RoleRevoked event) {
         state.security.putRoles(state.roles().without(event.grant()));
     }
 
     @Override
-    public void handle(CertificatesRevoked event) {
+    public void handle(CredentialChanged event) {
+        state.security.putRoles(state.roles().withCredential(event.id(), event.credential()));
+    }
+
+    @Override
+    public void handle(Event.CertificatesRevoked event) {
         state.security.revoke(event.holder(), state.featureLevel());
     }
 
@@ -160,17 +160,17 @@ final class EventApplier implements EventHandler {
     }
 
     @Override
-    public void handle(JoinTokenChanged event) {
+    public void handle(Event.JoinTokenChanged event) {
         state.security.put(event.token());
     }
 
     @Override
-    public void handle(JoinTokenRemoved event) {
+    public void handle(Event.JoinTokenRemoved event) {
         state.security.removeJoinToken(event.token());
     }
 
     @Override
-    public void handle(SignInCreated event) {
+    public void handle(Event.SignInCreated event) {
         state.security.put(event.signIn());
     }
 

@@ -18,6 +18,10 @@ public final class Limits {
     public static final int JOIN_TOKENS = 1_000;
     /** Holders of revoked certificates of the last 91 days: every new caller is compared with all. */
     public static final int REVOKED_HOLDERS = 1_000;
+    /** Credentials of programs. */
+    public static final int CREDENTIALS = 200;
+    /** Keys of one credential whose overlap has not ended. */
+    public static final int PREVIOUS_CREDENTIAL_KEYS = 3;
     /** Names that ACME CAs validate at the same time. */
     public static final int ACME_CHALLENGES = 100;
     /** Gateways that have registered. */

@@ -58,7 +58,7 @@ final class Security implements SecurityView {
     void restore(SecurityImage image) {
         image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
         image.gateways().forEach(gateway -> gateways.put(gateway.id(), gateway));
-        roles = new RoleTable(image.roles(), image.revoked(), roles.strict());
+        roles = new RoleTable(image.roles(), image.revoked(), image.credentials(), roles.strict());
         joinTokens.clear();
         image.joinTokens().forEach(this::put);
         image.signIns().forEach(this::put);
@@ -83,6 +83,7 @@ final class Security implements SecurityView {
                 List.copyOf(knownBrowsers.all()),
                 List.copyOf(linkedAccounts.all()),
                 enrollments.all(),
+                roles.credentials(),
                 List.copyOf(acmeChallenges.values()),
                 List.copyOf(gateways.values()),
                 factors.image(),

@@ -10,6 +10,7 @@ import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.LinkedAccount;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param knownBrowsers in order of id
  * @param linkedAccounts in order of id
  * @param enrollments in order of purpose, name and key
+ * @param credentials of programs, in order of id
  * @param acmeChallenges in order of name
  * @param gateways in order of name
  * @param rotation of the site's CAs
@@ -47,6 +49,7 @@ public record SecurityImage(
         @AddedLater(level = 4) List<KnownBrowser> knownBrowsers,
         @AddedLater(level = 4) List<LinkedAccount> linkedAccounts,
         @AddedLater(level = 4) List<Enrollment> enrollments,
+        @AddedLater(level = 5) List<ProgramCredential> credentials,
         @AddedLater(level = 4) List<AcmeChallenge> acmeChallenges,
         @AddedLater(level = 4) List<Gateway> gateways,
         @AddedLater(level = 4) FactorImage factors,
@@ -57,6 +60,7 @@ public record SecurityImage(
             List.of(),
             List.of(),
             AuditForgotten.NONE,
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -81,6 +85,7 @@ public record SecurityImage(
         knownBrowsers = List.copyOf(knownBrowsers);
         linkedAccounts = List.copyOf(linkedAccounts);
         enrollments = List.copyOf(enrollments);
+        credentials = List.copyOf(credentials);
     }
 
     /** The image for another site: tokens of a backup may have been revoked since it was made. */
@@ -96,6 +101,7 @@ public record SecurityImage(
                 List.of(),
                 linkedAccounts,
                 enrollments,
+                credentials,
                 List.of(),
                 gateways,
                 factors.withoutTokens(),
@@ -118,6 +124,7 @@ public record SecurityImage(
                 knownBrowsers,
                 linkedAccounts,
                 enrollments,
+                credentials,
                 acmeChallenges,
                 gateways,
                 factors,

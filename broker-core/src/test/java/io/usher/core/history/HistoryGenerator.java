@@ -148,6 +148,7 @@ public final class HistoryGenerator {
         add(2, new RotationCommands(chance)::next);
         add(3, new FactorCommands(chance)::next);
         add(1, view -> AcmeCommands.next(chance));
+        add(1, view -> CredentialCommands.next(chance));
         add(3, view -> GatewayCommands.next(chance));
         add(3, view -> new SignInCommands(chance).next());
         add(1, view -> new SignInCommands(chance).recordLogon(view));

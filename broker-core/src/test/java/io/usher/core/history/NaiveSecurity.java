@@ -5,6 +5,7 @@ import io.usher.core.event.AcmeChallengeCreated;
 import io.usher.core.event.AcmeChallengeRemoved;
 import io.usher.core.event.BrowserForgotten;
 import io.usher.core.event.BrowserLearned;
+import io.usher.core.event.CredentialChanged;
 import io.usher.core.event.Event;
 import io.usher.core.event.EventHandler;
 import io.usher.core.event.GatewayChanged;
@@ -29,6 +30,7 @@ import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.LinkedAccount;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
@@ -60,6 +62,7 @@ abstract class NaiveSecurity implements EventHandler {
     private final SortedMap<LogPosition, UserFactors> userFactors;
     private final SortedMap<LogPosition, SignInFactor> signInFactors;
     private final List<Enrollment> enrollments;
+    private final SortedMap<String, ProgramCredential> credentials = new TreeMap<>();
     private Optional<Rotation> rotation;
     private final List<RenewedKey> renewed;
     private final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
@@ -79,6 +82,7 @@ abstract class NaiveSecurity implements EventHandler {
         userFactors = NaiveTables.table(image.factors().users(), UserFactors::id);
         signInFactors = NaiveTables.table(image.factors().signIns(), SignInFactor::signIn);
         enrollments = new ArrayList<>(image.enrollments());
+        image.credentials().forEach(known -> credentials.put(known.id().value(), known));
         rotation = image.rotation().latest();
         renewed = new ArrayList<>(image.rotation().renewed());
     }
@@ -105,6 +109,7 @@ abstract class NaiveSecurity implements EventHandler {
                 knownBrowsers,
                 linkedAccounts,
                 enrollments,
+                List.copyOf(credentials.values()),
                 List.copyOf(acmeChallenges.values()),
                 List.copyOf(gateways.values()),
                 new FactorImage(List.copyOf(userFactors.values()), List.copyOf(signInFactors.values())),
@@ -160,6 +165,12 @@ abstract class NaiveSecurity implements EventHandler {
     @Override
     public void handle(Event.EnrollmentForgotten event) {
         enrollments.remove(event.enrollment());
+    }
+
+    @Override
+    public void handle(CredentialChanged event) {
+        credentials.remove(event.id().value());
+        event.credential().ifPresent(next -> credentials.put(next.id().value(), next));
     }
 
     @Override

@@ -72,6 +72,17 @@ class LimitsTest {
     }
 
     @Test
+    void hasRoomForTwoHundredCredentials() {
+        stage.tell("FoundSite id=bremen featureLevel=5");
+        String create = "CreateCredential role=AUDITOR lifetime=60s keySha256=" + "1".repeat(64) + " authoritySha256="
+                + "a".repeat(64) + " id=";
+        for (int n = 0; n < Limits.CREDENTIALS; n++) {
+            assertFits(stage.tell(create + "program" + n));
+        }
+        assertTooMany(stage.tell(create + "one-more"), "credentials", Limits.CREDENTIALS);
+    }
+
+    @Test
     void hasRoomForAHundredAcmeChallenges() {
         stage.tell("FoundSite id=bremen featureLevel=4");
         String create = "CreateAcmeChallenge digest=" + "a".repeat(64) + " name=";

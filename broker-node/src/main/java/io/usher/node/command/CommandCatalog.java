@@ -1,6 +1,7 @@
 package io.usher.node.command;
 
 import io.usher.node.cli.authority.CaCommand;
+import io.usher.node.cli.credential.CredentialCommand;
 import io.usher.node.cli.host.ActionCommand;
 import io.usher.node.cli.host.BindingCommand;
 import io.usher.node.cli.host.HostCommand;
@@ -105,6 +106,7 @@ final class CommandCatalog {
                     "Security",
                     new Entry("security", SecurityCommand.class, "Show or change the security settings"),
                     new Entry("role", RoleCommand.class, "Grant, revoke or list roles"),
+                    new Entry("credential", CredentialCommand.class, "Give Prometheus or another program access"),
                     new Entry("report", ReportCommand.class, "Show who signed in, failed, or used which resource"),
                     new Entry("audit", AuditCommand.class, "Show who changed what, or revert a change"),
                     new Entry("user", UserCommand.class, "List users, or show why one cannot sign in"),

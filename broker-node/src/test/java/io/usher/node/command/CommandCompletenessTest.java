@@ -14,6 +14,7 @@ import io.usher.core.command.ControlHostLogons;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.ControlPoolLogons;
 import io.usher.core.command.CreateBinding;
+import io.usher.core.command.CreateCredential;
 import io.usher.core.command.CreateFolder;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.CreatePool;
@@ -40,8 +41,10 @@ import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.RevokeCertificates;
+import io.usher.core.command.RevokeCredential;
 import io.usher.core.command.RevokeJoinToken;
 import io.usher.core.command.RevokeRole;
+import io.usher.core.command.RotateCredential;
 import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SetNotificationRule;
 import io.usher.core.command.SetSharedAddress;
@@ -122,6 +125,7 @@ import io.usher.proto.v1.SessionServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +137,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** No command of the core is out of reach: each has a place in the log, and a verb or a reason why it has none. */
 class CommandCompletenessTest {
@@ -200,7 +205,7 @@ class CommandCompletenessTest {
     }
 
     @Test
-    void everyCommandHasAVerbOrAReason() {
+    void everyCommandHasAVerbOrAReason(@TempDir Path folder) {
         send("site update --display-name Test", UpdateSite.class);
         send("site upgrade --yes", RaiseFeatureLevel.class);
         send("security update --strict", UpdateSecuritySettings.class);
@@ -237,8 +242,7 @@ class CommandCompletenessTest {
         send("notification delete lost --yes", DeleteNotificationRule.class);
         send("site set-address --load-balancer desk.example.net", SetSharedAddress.class);
         send("gateway remove gw1 --yes", RemoveGateway.class);
-        send("token create broker", CreateJoinToken.class);
-        send("certificate revoke host h1 --yes", RevokeCertificates.class);
+        sendForCertificates(folder);
         send("console --url https://portal", CreateSignIn.class);
         send("sign-out anna --yes", SignOutUser.class);
         send("sign-in unlock anna", UnlockSignIn.class);
@@ -265,6 +269,14 @@ class CommandCompletenessTest {
                 .allSatisfy((command, sender) -> assertThat(throughTheLog(command))
                         .as("as sent by %s", sender)
                         .isEqualTo(command));
+    }
+
+    private void sendForCertificates(Path folder) {
+        send("token create broker", CreateJoinToken.class);
+        send("certificate revoke host h1 --yes", RevokeCertificates.class);
+        send("credential create siem --role reporter --out " + folder.resolve("first"), CreateCredential.class);
+        send("credential rotate siem --out " + folder.resolve("next"), RotateCredential.class);
+        send("credential revoke siem --yes", RevokeCredential.class);
     }
 
     /** Whatever the answer is, the verb has to come to exactly this command, and the command through the log. */

@@ -1,8 +1,11 @@
 package io.usher.core.decide.authority;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.authority.NewAuthorities;
+import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
@@ -58,5 +61,23 @@ public record Holders(BrokerView view, LogTime now) {
     /** Those who hold up the rotation. */
     public List<Enrollment> waiting() {
         return expected().stream().filter(holder -> !hasRenewed(holder)).toList();
+    }
+
+    /** The credentials with a valid key from the outgoing CA. Until its overlap ends, a program may still use it. */
+    public List<ProgramCredential> waitingCredentials() {
+        String next = view.security()
+                .rotations()
+                .inProgress()
+                .flatMap(Rotation::authorities)
+                .map(NewAuthorities::forClients)
+                .orElse("");
+        return view.roles().credentials().stream()
+                .filter(credential -> credential.validKeys(now).anyMatch(key -> !next.equals(key.authoritySha256())))
+                .toList();
+    }
+
+    /** Whether a holder or a credential holds up the rotation. */
+    public boolean isAnyWaiting() {
+        return !waiting().isEmpty() || !waitingCredentials().isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import io.usher.core.command.SkipRenewals;
 import io.usher.core.command.StartRotation;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.event.CredentialChanged;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.JoinTokenRemoved;
 import io.usher.core.event.Event.SignInRemoved;
@@ -18,6 +19,7 @@ import io.usher.core.event.RotationChanged;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +85,7 @@ public final class RotationDecider {
         }
         // A machine may have joined since the primary looked. It tries again.
         boolean waits = command.completed() == RotationPhase.CLIENTS
-                && !new Holders(view, context.now()).waiting().isEmpty();
+                && new Holders(view, context.now()).isAnyWaiting();
         return waits ? Ruling.done() : next(present.get());
     }
 
@@ -112,6 +114,13 @@ public final class RotationDecider {
             view.security().signIns().all().stream()
                     .filter(signIn -> !signIn.claims().certificates().isEmpty())
                     .forEach(signIn -> events.add(new SignInRemoved(signIn.id())));
+        }
+        if (next.phase() == RotationPhase.DROP) {
+            // TLS refuses the skipped ones from now on, so they must not be listed as valid.
+            String kept = next.authorities().orElseThrow().forClients();
+            for (ProgramCredential skipped : new Holders(view, context.now()).waitingCredentials()) {
+                events.add(CredentialChanged.to(skipped.certifiedOnlyBy(kept, context.now())));
+            }
         }
         return new Ruling(new Answer.Done(), events);
     }

@@ -35,6 +35,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Machines of hosts, which start and stop with demand. */
     public static final FeatureLevel POWER = new FeatureLevel(4);
 
+    /** The credentials of programs. */
+    public static final FeatureLevel CREDENTIALS = new FeatureLevel(5);
+
     /** The health of hosts, and the outcomes of logons. */
     public static final FeatureLevel HEALTH = new FeatureLevel(5);
 

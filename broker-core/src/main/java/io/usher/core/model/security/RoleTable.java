@@ -3,6 +3,7 @@ package io.usher.core.model.security;
 import io.usher.core.model.LogTime;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +14,14 @@ import java.util.Set;
  *
  * @param grants in order of identity and role, each once
  * @param revoked those whose certificates give them no role, in order of time
+ * @param credentials of programs, in order of id
  * @param strict whether the site is strict: a machine then gets no role of people by its common name
  */
-public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boolean strict) {
+public record RoleTable(
+        List<RoleGrant> grants, List<RevokedHolder> revoked, List<ProgramCredential> credentials, boolean strict) {
 
     /** No roles. */
-    public static final RoleTable EMPTY = new RoleTable(List.of(), List.of(), false);
+    public static final RoleTable EMPTY = new RoleTable(List.of(), List.of(), List.of(), false);
 
     private static final List<Role> OF_PEOPLE = List.of(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.CLIENT);
 
@@ -28,6 +31,23 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boo
     public RoleTable {
         grants = grants.stream().sorted(RoleGrant.ORDER).toList();
         revoked = List.copyOf(revoked);
+        credentials = List.copyOf(credentials);
+    }
+
+    /** The credential with an id; it may have expired. */
+    public Optional<ProgramCredential> credential(String id) {
+        return credentials.stream()
+                .filter(credential -> credential.id().value().equals(id))
+                .findFirst();
+    }
+
+    /** The table with a credential added, replaced or, if there is no next one, removed. */
+    public RoleTable withCredential(CredentialId id, Optional<ProgramCredential> next) {
+        List<ProgramCredential> all = new ArrayList<>(credentials);
+        all.removeIf(other -> other.id().equals(id));
+        next.ifPresent(all::add);
+        all.sort(Comparator.comparing(credential -> credential.id().value()));
+        return new RoleTable(grants, revoked, all, strict);
     }
 
     /** The entry of an identity and a role. */
@@ -68,20 +88,20 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boo
 
     /** The table for a site that is strict or not; the same one if nothing changes. */
     public RoleTable withStrict(boolean isStrict) {
-        return isStrict == strict ? this : new RoleTable(grants, revoked, isStrict);
+        return isStrict == strict ? this : new RoleTable(grants, revoked, credentials, isStrict);
     }
 
     /** The table with one more entry. */
     public RoleTable with(RoleGrant grant) {
         List<RoleGrant> more = new ArrayList<>(grants);
         more.add(grant);
-        return new RoleTable(more, revoked, strict);
+        return new RoleTable(more, revoked, credentials, strict);
     }
 
     /** The table without an entry. */
     public RoleTable without(RoleGrant grant) {
         return new RoleTable(
-                grants.stream().filter(other -> !other.equals(grant)).toList(), revoked, strict);
+                grants.stream().filter(other -> !other.equals(grant)).toList(), revoked, credentials, strict);
     }
 
     /**
@@ -91,7 +111,7 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boo
         List<RevokedHolder> all = new ArrayList<>(revoked);
         all.removeIf(other -> other.isSame(holder) || other.isOver(holder.until()));
         all.add(holder);
-        return new RoleTable(grants, all, strict);
+        return new RoleTable(grants, all, credentials, strict);
     }
 
     /**
@@ -107,7 +127,7 @@ public record RoleTable(List<RoleGrant> grants, List<RevokedHolder> revoked, boo
         List<RevokedHolder> all = new ArrayList<>(revoked);
         all.removeIf(holder::isSame);
         all.add(holder);
-        return new RoleTable(grants, all, strict);
+        return new RoleTable(grants, all, credentials, strict);
     }
 
     /**

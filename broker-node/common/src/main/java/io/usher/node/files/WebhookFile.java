@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Where notifications are posted, and with which headers. Both are often secrets, so that no message repeats any of it.
@@ -19,6 +21,16 @@ public record WebhookFile(URI address, List<Header> headers) {
 
     /** A header of HTTP. */
     public record Header(String name, String value) {
+
+        /** Adds it to a request, or throws {@link IllegalArgumentException}. */
+        public void addTo(HttpRequest.Builder request) {
+            try {
+                request.header(name, value);
+            } catch (IllegalArgumentException e) {
+                // The message of the JDK's exception quotes the header.
+                throw new IllegalArgumentException("a header has a name or value that HTTP does not allow", e);
+            }
+        }
         @Override
         public String toString() {
             return name;
@@ -60,6 +72,15 @@ public record WebhookFile(URI address, List<Header> headers) {
             throw new IllegalArgumentException("expected a URL, found nothing");
         }
         return new WebhookFile(address, headers);
+    }
+
+    /** Reads a header from each line that is not blank, or throws {@link IllegalArgumentException}. */
+    public static List<Header> parseHeaders(String text) {
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).isBlank())
+                .mapToObj(i -> header(lines.get(i), i + 1))
+                .toList();
     }
 
     private static URI address(String line, int number) {

@@ -174,12 +174,16 @@ public final class SiteAuthority {
         return certify(key, holder, purpose, new Authority.Dates(now, Instant.MAX, Optional.empty()));
     }
 
-    /** The same for a certificate that ends after its usual lifetime, or at the given end if that is earlier. */
+    /**
+     * The same for a certificate that ends after its usual lifetime, or at the given end if that is earlier. That of a
+     * program always lasts until the given end.
+     */
     public Issued certify(PublicKey key, Holder holder, Purpose purpose, Authority.Dates dates) throws IOException {
         Authority issuer = issuer(purpose);
         Path authority = purpose == Purpose.PEER ? directory.brokersAuthority() : directory.authority();
         Instant usual = dates.now().plus(holder.units().contains(USERS) ? OF_PEOPLE : OF_MACHINES);
-        Instant end = usual.isAfter(dates.end()) ? dates.end() : usual;
+        boolean isProgram = holder.units().equals(ProgramCertificate.UNITS);
+        Instant end = isProgram || usual.isAfter(dates.end()) ? dates.end() : usual;
         X509Certificate issued =
                 issuer.certify(key, holder, purpose, new Authority.Dates(dates.now(), end, dates.logTime()));
         return new Issued(

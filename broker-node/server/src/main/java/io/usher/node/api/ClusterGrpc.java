@@ -23,6 +23,7 @@ import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.api.membership.SupportedLevels;
 import io.usher.node.api.power.PowerWarnings;
+import io.usher.node.api.security.CredentialWarnings;
 import io.usher.node.api.security.SecurityWarnings;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -199,8 +200,8 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
         return known(call).thenApply(call::header);
     }
 
-    private static CompletionStage<ReadResult<Known>> known(Call call) {
-        return call.read(Freshness.STALE, Known::of);
+    private CompletionStage<ReadResult<Known>> known(Call call) {
+        return call.read(Freshness.STALE, view -> Known.of(view, calls.logTime()));
     }
 
     /** Reads the site's settings from the state of the asked broker. */
@@ -211,7 +212,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
             PowerWarnings power,
             SharedAddressStatus address) {
 
-        static Known of(BrokerView view) {
+        static Known of(BrokerView view, LogTime now) {
             return new Known(
                     view.featureLevel(),
                     view.brokers().stream()
@@ -222,6 +223,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                                     HealthWarnings.of(view),
                                     GatewayWarnings.of(view),
                                     SecurityWarnings.of(view),
+                                    CredentialWarnings.of(view, now),
                                     BackupStatuses.warnings(view))
                             .flatMap(List::stream)
                             .toList(),

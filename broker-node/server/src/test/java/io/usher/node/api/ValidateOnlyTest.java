@@ -37,6 +37,8 @@ import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.digest.StateDigest;
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.CertificateRequest;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicationException.Meaning;
@@ -205,6 +207,7 @@ class ValidateOnlyTest {
         change(
                 "RevokeJoinToken",
                 "name: '" + ((CreateJoinTokenResponse) created).getJoinToken().getName() + "'");
+        changeCredentials();
         change("RevokeCertificates", "purpose: PURPOSE_HOST id: 'h1'");
         // A trial goes by the real clock.
         api.broker.elapse(
@@ -222,6 +225,18 @@ class ValidateOnlyTest {
         api.broker.apply(new AdvanceRotation(next, RotationPhase.BROKERS));
         change("SkipRenewals", "");
         change("SetLogTime", "");
+    }
+
+    /** A dry run returns no certificate, so the responses differ. */
+    private void changeCredentials() {
+        String key =
+                " certificate_request: '" + TextFormat.escapeBytes(CertificateRequest.of(Authority.newKeys())) + "'";
+        String create = "credential_id: 'siem' role: ROLE_REPORTER" + key;
+        assertThat(attempt("CreateCredential", create).toString()).doesNotContain("CERTIFICATE");
+        assertThat(ask("CreateCredential", create).toString()).contains("CERTIFICATE");
+        assertThat(attempt("RotateCredential", "name: 'credentials/siem'" + key).toString())
+                .doesNotContain("CERTIFICATE");
+        change("RevokeCredential", "name: 'credentials/siem'");
     }
 
     private void changeSessions() {

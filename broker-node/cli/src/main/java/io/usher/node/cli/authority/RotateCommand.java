@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = {
             "Replace both of the site's CAs without downtime, after a broker was lost or before they expire.",
             "Brokers, hosts, gateways and logged-in users renew their certificates by themselves. Join tokens are"
-                    + " revoked.",
+                    + " revoked. The credentials of programs have to be rotated in phase 3.",
             "The site goes on with the rotation when this command ends. While one is in progress, the command waits"
                     + " for it and starts no other."
         },

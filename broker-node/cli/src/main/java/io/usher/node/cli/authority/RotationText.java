@@ -86,6 +86,9 @@ final class RotationText {
     }
 
     private static String advice(AwaitedHolder holder) {
+        if (holder.hasCredential()) {
+            return "'usher credential rotate', install the files, and wait for the overlap to end";
+        }
         if (holder.getPurpose() == Purpose.PURPOSE_BROKER) {
             return holder.getProblem().isEmpty() ? "wait" : "start or remove it: " + holder.getProblem();
         }
@@ -95,7 +98,7 @@ final class RotationText {
     }
 
     private static String name(AwaitedHolder holder) {
-        return Wording.word(holder.getPurpose()) + " " + holder.getId();
+        return (holder.hasCredential() ? "credential" : Wording.word(holder.getPurpose())) + " " + holder.getId();
     }
 
     /** Names those whom the rotation waits for. */

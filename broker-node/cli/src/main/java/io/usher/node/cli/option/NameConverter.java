@@ -93,6 +93,12 @@ public abstract class NameConverter implements ITypeConverter<String> {
         }
     }
 
+    public static final class Credential extends NameConverter {
+        Credential() {
+            super("credential", "credentials");
+        }
+    }
+
     public static final class JoinToken extends NameConverter {
         JoinToken() {
             super("join token", "joinTokens");

@@ -22,6 +22,7 @@ public enum ChangeVerb {
     RESET("Reset"),
     REVERT("Reverted"),
     REVOKE("Revoked"),
+    ROTATE("Rotated"),
     SAVE("Saved"),
     SET("Set"),
     SIGN_OUT("Signed out"),

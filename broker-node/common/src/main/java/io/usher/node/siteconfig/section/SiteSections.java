@@ -24,6 +24,9 @@ public final class SiteSections {
         // The portal
 
         // Notifications
+        all.add(new MailSection());
+        all.add(new WebhookSection());
+        all.add(new MonitoringSection());
 
         // Backups
         all.add(BackupSection.SECTION);

@@ -65,6 +65,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             EnrollmentServiceGrpc.getCreateJoinTokenMethod(),
                             EnrollmentServiceGrpc.getListJoinTokensMethod(),
                             EnrollmentServiceGrpc.getRevokeJoinTokenMethod(),
+                            EnrollmentServiceGrpc.getListCredentialsMethod(),
+                            EnrollmentServiceGrpc.getRevokeCredentialMethod(),
                             GatewayServiceGrpc.getListGatewaysMethod(),
                             GatewayServiceGrpc.getRemoveGatewayMethod(),
                             HostIdentityServiceGrpc.getTrustHostMethod(),

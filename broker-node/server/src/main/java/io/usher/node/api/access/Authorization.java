@@ -56,6 +56,7 @@ public final class Authorization implements ServerInterceptor {
 
     private final Supplier<RoleTable> table;
     private final CallerRoles roles;
+    private final CredentialCheck credentials;
     private final Optional<SignInLookup> signIns;
     private final Optional<OidcTokens> tokens;
     private final BooleanSupplier hasCaughtUp;
@@ -107,6 +108,9 @@ public final class Authorization implements ServerInterceptor {
         this.hasCaughtUp = hasCaughtUp;
         this.isRevoked = isRevoked;
         this.signIns = signIns;
+        this.credentials = new CredentialCheck(
+                table,
+                () -> signIns.map(SignInLookup::logTime).orElseGet(() -> new LogTime(System.currentTimeMillis())));
     }
 
     /** Returns an authorization that also accepts the tokens of sign-ins. */
@@ -180,7 +184,7 @@ public final class Authorization implements ServerInterceptor {
         // Read before the table: the other way round, an outdated table could pass for the current one.
         boolean isCertain = hasCaughtUp.getAsBoolean();
         String method = call.getMethodDescriptor().getFullMethodName();
-        requireUnrevoked(call);
+        requireUnrevoked(call, isCertain);
         Caller caller = authentication.apply(shortName(method));
         CallLog.madeBy(caller);
         requireRole(method, caller, isCertain);
@@ -195,7 +199,7 @@ public final class Authorization implements ServerInterceptor {
     private void requireStill(ServerCall<?, ?> call, Caller caller, BooleanSupplier hasEnded) {
         boolean isCertain = hasCaughtUp.getAsBoolean();
         String method = call.getMethodDescriptor().getFullMethodName();
-        requireUnrevoked(call);
+        requireUnrevoked(call, isCertain);
         if (hasEnded.getAsBoolean()) {
             throw Denial.unknown(
                     shortName(method),
@@ -205,8 +209,9 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Connections stay open when a certificate is revoked, so that a stolen key could still be used on them. */
-    private void requireUnrevoked(ServerCall<?, ?> call) {
+    private void requireUnrevoked(ServerCall<?, ?> call, boolean isCertain) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+        credentials.require(session, shortName(call.getMethodDescriptor().getFullMethodName()), isCertain);
         boolean isHolderRevoked = session != null
                 && !table.get().revoked().isEmpty()
                 && certificate(session).filter(this::isRevoked).isPresent();
@@ -230,7 +235,7 @@ public final class Authorization implements ServerInterceptor {
 
     private boolean showsRevoked(ServerCall<?, ?> call) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        return session != null && isRevoked.test(session);
+        return session != null && (isRevoked.test(session) || credentials.refuses(session));
     }
 
     /** Whether an administrator revoked all certificates of this holder until a time after this one was issued. */
@@ -292,12 +297,15 @@ public final class Authorization implements ServerInterceptor {
         }
         if (!AccessTable.isOpen(allowed.get()) && !caller.hasAny(allowed.get())) {
             throw isCertain
-                    ? Denial.of(shortName, allowed.get(), caller).because(howToGetIt())
+                    ? Denial.of(shortName, allowed.get(), caller).because(howToGetIt(caller))
                     : ApiException.of(ErrorReason.ERROR_REASON_NOT_READY);
         }
     }
 
-    private String howToGetIt() {
+    private String howToGetIt(Caller caller) {
+        if (caller.identity().isCredential()) {
+            return "a credential has only the role that it was created with";
+        }
         return roles.hasAdministrator()
                 ? "an administrator grants roles with 'usher role grant'"
                 : "there is no administrator yet: set security.administrators in the broker's configuration";
@@ -360,6 +368,7 @@ public final class Authorization implements ServerInterceptor {
         Set<Role> allowed = AccessTable.rolesOf(method).orElseThrow();
         return certificate(session)
                 .filter(certificate -> !isRevoked.test(session) && !isRevoked(certificate))
+                .filter(certificate -> !credentials.refuses(session))
                 .map(certificate -> roles.of(certificate, () -> CertificateNames.of(certificate)))
                 .filter(found -> found.roles().stream().anyMatch(allowed::contains))
                 .isPresent();

@@ -82,6 +82,11 @@ public final class CallerRoles {
     }
 
     private Set<Role> rolesOf(Identity identity, RoleTable present) {
+        if (identity.isCredential()) {
+            return present.credential(identity.user())
+                    .map(credential -> Set.of(credential.role()))
+                    .orElse(Set.of());
+        }
         Set<Role> roles = EnumSet.noneOf(Role.class);
         roles.addAll(present.rolesOf(identity.names()));
         if (isAdministrator(identity)) {

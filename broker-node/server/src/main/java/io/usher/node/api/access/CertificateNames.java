@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.mapping.RoleMapping;
+import io.usher.node.pki.ProgramCertificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
@@ -38,6 +40,10 @@ final class CertificateNames {
 
     /** Returns the identity of the certificate's holder; no identity if the certificate cannot be read. */
     static Identity of(X509Certificate certificate) {
+        Optional<ProgramCertificate> program = ProgramCertificate.of(certificate);
+        if (program.isPresent()) {
+            return Identity.ofCredential(program.get().credential());
+        }
         ListMultimap<String, String> byKind = ArrayListMultimap.create();
         try {
             subject(certificate, byKind);

@@ -71,6 +71,10 @@ public final class SignInLookup {
                                 .exceptionallyCompose(unconfirmed -> call.read(Freshness.STALE, query)));
     }
 
+    LogTime logTime() {
+        return calls.logTime();
+    }
+
     /** The same within the deadline of the present call. */
     CompletionStage<ReadResult<Optional<SignIn>>> find(String tokenSha256) {
         return find(calls.open(), tokenSha256);

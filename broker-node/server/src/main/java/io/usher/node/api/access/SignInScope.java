@@ -44,6 +44,7 @@ public final class SignInScope {
                     .because(
                             caller.isSignedIn() ? "a sign-in cannot create another one" : "it is for the site's staff");
         }
+        caller.requireNoCredential("signing in as the caller");
         Identity identity = caller.identity();
         String user = identity.user().isEmpty()
                 ? identity.name().substring(identity.name().indexOf(':') + 1)

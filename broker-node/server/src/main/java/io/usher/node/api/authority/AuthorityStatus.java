@@ -8,8 +8,10 @@ import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.EnumMapping;
+import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.pki.Succession;
 import io.usher.proto.v1.AwaitedHolder;
@@ -27,9 +29,15 @@ import java.util.Optional;
  * What the replicated state says about the site's CAs.
  *
  * @param waiting who has not renewed, while the rotation waits for that
- * @param renewed how many have
+ * @param credentials that still have a key from the old CA, in the same phase
+ * @param renewed how many holders have renewed
  */
-record AuthorityStatus(Optional<Rotation> latest, List<Enrollment> waiting, int renewed, List<String> warnings) {
+record AuthorityStatus(
+        Optional<Rotation> latest,
+        List<Enrollment> waiting,
+        List<ProgramCredential> credentials,
+        int renewed,
+        List<String> warnings) {
 
     private static final int MOST_LISTED = 1_000;
     private static final EnumMapping<RotationPhase, Phase> PHASES =
@@ -37,16 +45,17 @@ record AuthorityStatus(Optional<Rotation> latest, List<Enrollment> waiting, int 
     private static final EnumMapping<JoinPurpose, Purpose> PURPOSES =
             EnumMapping.of(JoinPurpose.class, Purpose.class, "PURPOSE_");
 
-    static AuthorityStatus of(BrokerView view) {
+    static AuthorityStatus of(BrokerView view, LogTime logTime) {
         Optional<Rotation> latest = view.security().rotations().latest();
         Holders holders = new Holders(view, view.now());
         List<Enrollment> expected = holders.expected();
         List<String> warnings = gatewaysOfRemovedBrokers(view, expected);
         if (latest.filter(now -> now.phase() == RotationPhase.CLIENTS).isEmpty()) {
-            return new AuthorityStatus(latest, List.of(), 0, warnings);
+            return new AuthorityStatus(latest, List.of(), List.of(), 0, warnings);
         }
         List<Enrollment> waiting = holders.waiting();
-        return new AuthorityStatus(latest, waiting, expected.size() - waiting.size(), warnings);
+        List<ProgramCredential> credentials = new Holders(view, logTime).waitingCredentials();
+        return new AuthorityStatus(latest, waiting, credentials, expected.size() - waiting.size(), warnings);
     }
 
     /** Such a gateway has a recorded key, so a rotation takes it along, whoever has its machine. */
@@ -112,6 +121,10 @@ record AuthorityStatus(Optional<Rotation> latest, List<Enrollment> waiting, int 
                 .setPurpose(PURPOSES.toProto(holder.purpose()))
                 .setId(holder.name())
                 .setIssueTime(Times.of(holder.issued()))
+                .build()));
+        credentials.forEach(credential -> awaited.add(AwaitedHolder.newBuilder()
+                .setId(credential.id().value())
+                .setCredential(Names.ofCredential(credential.id()))
                 .build()));
         return awaited;
     }

@@ -12,6 +12,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.VerifiedCertificate;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.pki.ProgramCertificate;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.CertificateAuthorityServiceGrpc;
@@ -68,7 +69,7 @@ public final class CertificateAuthorityGrpc
             GetAuthorityStatusRequest request, StreamObserver<GetAuthorityStatusResponse> observer) {
         calls.answer(observer, call -> {
             TrustedAuthorities trusted = TrustedAuthorities.in(ownDirectory());
-            return call.read(Freshness.LINEARIZABLE, AuthorityStatus::of)
+            return call.read(Freshness.LINEARIZABLE, view -> AuthorityStatus.of(view, calls.logTime()))
                     .thenCompose(found -> progress(found.value())
                             .thenApply(progress -> found.value()
                                     .toProto(trusted, progress)
@@ -87,7 +88,9 @@ public final class CertificateAuthorityGrpc
     public void startRotation(StartRotationRequest request, StreamObserver<StartRotationResponse> observer) {
         calls.answer(request, observer, call -> {
             TrustedAuthorities trusted = TrustedAuthorities.in(ownDirectory());
-            Optional<X509Certificate> caller = VerifiedCertificate.current().filter(trusted::haveIssued);
+            Optional<X509Certificate> caller = VerifiedCertificate.current()
+                    .filter(trusted::haveIssued)
+                    .filter(shown -> ProgramCertificate.of(shown).isEmpty());
             return call.read(Freshness.LINEARIZABLE, view -> lockedOut(view, caller))
                     .thenCompose(found -> {
                         if (!request.getForce()) {

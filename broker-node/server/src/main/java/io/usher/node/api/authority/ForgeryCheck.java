@@ -2,6 +2,7 @@ package io.usher.node.api.authority;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.usher.node.pki.ProgramCertificate;
 import io.usher.node.pki.Succession;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -59,7 +60,9 @@ final class ForgeryCheck {
         boolean isOfOld = chain.stream()
                 .anyMatch(
                         shown -> outgoing.stream().anyMatch(ca -> Succession.isSignedBy(ca, (X509Certificate) shown)));
+        // The key of a program is checked against its credential at all times.
         return isOfOld
+                && ProgramCertificate.of((X509Certificate) chain.get(0)).isEmpty()
                 && ShownHolder.of((X509Certificate) chain.get(0))
                         .filter(known::contains)
                         .isEmpty();

@@ -4,6 +4,7 @@ import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.Command;
 import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.decide.authority.Holders;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.broker.BrokerId;
@@ -81,20 +82,20 @@ public final class RotationDriver {
 
     private record Agreed(Rotation rotation, boolean waitsForClients) {
 
-        static Optional<Agreed> of(BrokerView view) {
+        static Optional<Agreed> of(BrokerView view, LogTime now) {
             return view.security()
                     .rotations()
                     .inProgress()
                     .map(rotation -> new Agreed(
                             rotation,
                             rotation.phase() == RotationPhase.CLIENTS
-                                    && !new Holders(view, view.now()).waiting().isEmpty()));
+                                    && new Holders(view, now).isAnyWaiting()));
         }
     }
 
     private CompletionStage<Void> step() {
         return calls.open(TIME)
-                .read(Freshness.LINEARIZABLE, Agreed::of)
+                .read(Freshness.LINEARIZABLE, view -> Agreed.of(view, calls.logTime()))
                 .thenCompose(found -> found.value().map(this::step).orElseGet(RotationDriver::nothing));
     }
 

@@ -155,8 +155,9 @@ public final class AccessTable {
         rows(RoleServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "GrantRole", "RevokeRole");
         rows(RoleServiceGrpc.SERVICE_NAME, READERS, "ListRoleGrants");
         rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateJoinToken", "RevokeJoinToken");
-        rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RevokeCertificates");
-        rows(EnrollmentServiceGrpc.SERVICE_NAME, READERS, "ListJoinTokens");
+        rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RevokeCertificates", "RevokeCredential");
+        rows(EnrollmentServiceGrpc.SERVICE_NAME, READERS, "ListJoinTokens", "ListCredentials");
+        rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateCredential", "RotateCredential");
         rows(EnrollmentServiceGrpc.SERVICE_NAME, EVERYBODY, "Enroll", "RenewCertificate");
         rows(CertificateAuthorityServiceGrpc.SERVICE_NAME, READERS, "GetAuthorityStatus");
         rows(CertificateAuthorityServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "StartRotation", "SkipRenewals");

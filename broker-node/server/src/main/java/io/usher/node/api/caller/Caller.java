@@ -81,6 +81,14 @@ public record Caller(
         }
     }
 
+    /** Refuses a program an action that would give it access beyond the end of its credential. */
+    public void requireNoCredential(String action) {
+        if (identity.isCredential()) {
+            throw Denial.of(action, Set.of(Role.ADMIN), this)
+                    .because("a credential cannot extend its own access, so this needs a person's login");
+        }
+    }
+
     /** Refuses a client that asks for another user. */
     public void requireUser(UserName user, NameForm names) {
         requireUser(user, names, AccessTable.FOR_ANYBODY);

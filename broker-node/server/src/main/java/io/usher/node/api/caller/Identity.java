@@ -21,6 +21,8 @@ public record Identity(List<String> names, String user, List<String> hosts, List
     /** Root, or the broker's own user, at the {@code api.socket} of the broker: the kernel lets nobody else in. */
     public static final Identity ROOT = new Identity(List.of("local:root"), "", List.of(), List.of());
 
+    private static final String CREDENTIAL = "credential:";
+
     public Identity {
         names = List.copyOf(names);
         hosts = List.copyOf(hosts);
@@ -30,6 +32,15 @@ public record Identity(List<String> names, String user, List<String> hosts, List
     /** Whether it is an administrator because of where it calls from, with no certificate and no entry in a table. */
     public boolean isOfThisMachine() {
         return equals(LOCAL) || equals(ROOT);
+    }
+
+    /** The identity of a program. No role grant can name it, so it has only the role of its credential. */
+    public static Identity ofCredential(String id) {
+        return new Identity(List.of(CREDENTIAL + id), id, List.of(), List.of());
+    }
+
+    public boolean isCredential() {
+        return name().startsWith(CREDENTIAL);
     }
 
     /** Returns the name for messages and the audit log. */

@@ -6,30 +6,40 @@ import io.usher.core.command.Answer.JoinTokenAnswer;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RevokeCertificates;
+import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
+import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.security.Lockouts;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
+import io.usher.proto.v1.CreateCredentialRequest;
+import io.usher.proto.v1.CreateCredentialResponse;
 import io.usher.proto.v1.CreateJoinTokenRequest;
 import io.usher.proto.v1.CreateJoinTokenResponse;
 import io.usher.proto.v1.EnrollRequest;
 import io.usher.proto.v1.EnrollResponse;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
+import io.usher.proto.v1.ListCredentialsRequest;
+import io.usher.proto.v1.ListCredentialsResponse;
 import io.usher.proto.v1.ListJoinTokensRequest;
 import io.usher.proto.v1.ListJoinTokensResponse;
 import io.usher.proto.v1.RenewCertificateRequest;
 import io.usher.proto.v1.RenewCertificateResponse;
 import io.usher.proto.v1.RevokeCertificatesRequest;
 import io.usher.proto.v1.RevokeCertificatesResponse;
+import io.usher.proto.v1.RevokeCredentialRequest;
+import io.usher.proto.v1.RevokeCredentialResponse;
 import io.usher.proto.v1.RevokeJoinTokenRequest;
 import io.usher.proto.v1.RevokeJoinTokenResponse;
+import io.usher.proto.v1.RotateCredentialRequest;
+import io.usher.proto.v1.RotateCredentialResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -44,6 +54,7 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
     private final OwnSite site;
     private final Enrollments enrollments;
     private final Renewals renewals;
+    private final CredentialCalls credentials;
     private final CertificateRevocation revocations;
 
     /** @param directory empty for a broker whose certificates come from elsewhere: it refuses these calls */
@@ -54,6 +65,7 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
         this.enrollments = new Enrollments(site, clock, calls.quotas());
         this.revocations = new CertificateRevocation(calls.clocks());
         this.renewals = new Renewals(clock, calls.quotas());
+        this.credentials = new CredentialCalls(site.id(), calls::logTime, clock);
     }
 
     private SiteAuthority authority() {
@@ -74,6 +86,10 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
         calls.answer(request, observer, call -> {
             SiteAuthority authority = authority();
             CreateJoinToken command = JoinTokenMapping.toCommand(request);
+            if (command.settings().purpose() != JoinPurpose.HOST) {
+                // Each of the others leads to a person's roles.
+                Caller.current().requireNoCredential("creating a token for a user, gateway or broker");
+            }
             return call.submit(command, request.getRequestId())
                     .thenCompose(committed -> call.read(Freshness.STALE, enrollments::apiAddresses)
                             .thenApply(addresses -> CreateJoinTokenResponse.newBuilder()
@@ -143,5 +159,25 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
     @Override
     public void renewCertificate(RenewCertificateRequest request, StreamObserver<RenewCertificateResponse> observer) {
         calls.answer(observer, call -> renewals.renew(call, request, authority(), directory.orElseThrow()));
+    }
+
+    @Override
+    public void createCredential(CreateCredentialRequest request, StreamObserver<CreateCredentialResponse> observer) {
+        calls.answer(request, observer, call -> credentials.create(call, request, authority()));
+    }
+
+    @Override
+    public void listCredentials(ListCredentialsRequest request, StreamObserver<ListCredentialsResponse> observer) {
+        calls.answer(observer, call -> credentials.list(call, request));
+    }
+
+    @Override
+    public void rotateCredential(RotateCredentialRequest request, StreamObserver<RotateCredentialResponse> observer) {
+        calls.answer(request, observer, call -> credentials.rotate(call, request, authority()));
+    }
+
+    @Override
+    public void revokeCredential(RevokeCredentialRequest request, StreamObserver<RevokeCredentialResponse> observer) {
+        calls.answer(request, observer, call -> credentials.revoke(call, request));
     }
 }

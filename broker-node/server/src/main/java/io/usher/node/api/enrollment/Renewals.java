@@ -8,17 +8,21 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.RevokedHolder;
+import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.VerifiedCertificate;
 import io.usher.node.api.call.AccountQuotas;
 import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.node.api.call.Call;
+import io.usher.node.api.caller.Caller;
+import io.usher.node.api.caller.Denial;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
+import io.usher.node.pki.ProgramCertificate;
 import io.usher.node.pki.Purpose;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.SiteAuthority.Issued;
@@ -36,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -65,7 +70,7 @@ final class Renewals {
                         new Detail("found", "no client certificate issued by the site's CA was presented")));
         PublicKey key = new FieldChecks()
                 .required("certificate_request", () -> JoinRequest.key(request.getCertificateRequest()));
-        Holder holder = holder(shown);
+        Holder holder = renewableHolder(shown);
         RenewCertificate command = new RenewCertificate(
                 purpose(holder),
                 holder.commonName(),
@@ -132,7 +137,11 @@ final class Renewals {
         return ApiException.of(Refusal.of(reason, "kind", kind, "name", command.name()));
     }
 
-    private static Holder holder(X509Certificate shown) {
+    private static Holder renewableHolder(X509Certificate shown) {
+        if (ProgramCertificate.of(shown).isPresent()) {
+            throw Denial.of("renewing a credential", Set.of(Role.ADMIN), Caller.current())
+                    .because("a credential cannot extend its own access; use 'usher credential rotate'");
+        }
         try {
             return Holder.of(shown);
         } catch (GeneralSecurityException e) {

@@ -5,7 +5,7 @@ import io.usher.node.api.error.ErrorTable.Row;
 import java.util.Map;
 import java.util.Optional;
 
-/** Entries of the error table about the rotation of the site's CAs. */
+/** Entries of the error table about the rotation of the site's CAs, and the certificates that they issue. */
 final class RotationErrors {
 
     private RotationErrors() {}
@@ -24,6 +24,16 @@ final class RotationErrors {
                 "REVOCATION_INCOMPLETE",
                 row("the latest certificates are still valid, because log time is {difference} the broker's clock;"
                         + " run 'usher site upgrade', then revoke them again"),
+                "CREDENTIAL_EXISTS",
+                new Row(
+                        Code.ALREADY_EXISTS,
+                        "credential {credential} exists; 'usher credential rotate' gives it a new key",
+                        Optional.empty()),
+                "CREDENTIAL_NOT_FOUND",
+                new Row(
+                        Code.NOT_FOUND,
+                        "credential {credential} does not exist; 'usher credential list' shows those that do",
+                        Optional.empty()),
                 "AUTHORITY_EXTERNAL",
                 row("broker {broker} has no CA of its own, because it uses external certificates (api-tls, peer-tls)"
                         + " or none; to change your own CA, add the new one to every CA file, replace the"

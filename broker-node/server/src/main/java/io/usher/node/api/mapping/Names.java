@@ -10,6 +10,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.ScheduleId;
+import io.usher.core.model.security.CredentialId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.QueueEntryId;
@@ -34,6 +35,7 @@ public final class Names {
     private static final String BINDINGS = "bindings/";
     private static final String DECISIONS = "decisions/";
     private static final String JOIN_TOKENS = "joinTokens/";
+    private static final String CREDENTIALS = "credentials/";
     /** Name of the one site that a broker belongs to. */
     public static final String SITE = "site";
 
@@ -69,6 +71,14 @@ public final class Names {
     }
 
     /** Name of the join token that the command at this position created. */
+    public static String ofCredential(CredentialId id) {
+        return CREDENTIALS + id;
+    }
+
+    public static CredentialId credential(String name) {
+        return new CredentialId(last(CREDENTIALS, "credentials/{credential}", name));
+    }
+
     public static String ofJoinToken(LogPosition id) {
         return JOIN_TOKENS + id;
     }

@@ -88,7 +88,7 @@ public final class RoleMapping {
                 : Optional.empty();
     }
 
-    private static Role role(io.usher.proto.v1.Role role) {
+    public static Role role(io.usher.proto.v1.Role role) {
         return ROLES.toCore(role);
     }
 }

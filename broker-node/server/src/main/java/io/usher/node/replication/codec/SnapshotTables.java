@@ -33,6 +33,7 @@ import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.LinkedAccount;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.SignIn;
@@ -98,6 +99,8 @@ final class SnapshotTables {
                     image -> image.security().revoked()),
             new Table<>(
                     "enrollments", Enrollment.class, image -> image.security().enrollments()),
+            new Table<>(
+                    "credentials", ProgramCredential.class, image -> image.security().credentials()),
             new Table<>(
                     "rotations",
                     Rotation.class,
@@ -227,6 +230,7 @@ final class SnapshotTables {
                 rows("known_browsers"),
                 rows("linked_accounts"),
                 rows("enrollments"),
+                rows("credentials"),
                 rows("acme_challenges"),
                 rows("gateways"),
                 new FactorImage(rows("user_factors"), rows("sign_in_factors")),

@@ -9,6 +9,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.RevokedHolder;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,8 @@ final class EnrollmentSamples {
     static final List<Command> COMMANDS = List.of(
             new RenewCertificate(JoinPurpose.HOST, "h1", KEY, HOST.issued(), "1".repeat(64), "10.0.0.7"),
             new MoveHost(new HostId("h1"), POOL));
+
+    static final RevokedHolder REVOKED = new RevokedHolder("cn:h1", "ou:agents", new LogTime(5));
 
     private EnrollmentSamples() {}
 }

@@ -93,7 +93,6 @@ import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.JoinTokenSettings;
-import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Fence;
@@ -121,7 +120,6 @@ final class Samples {
 
     private static final SessionAction REBOOT = new SessionAction(ActionKind.REBOOT, ModelSamples.at(951, 1));
 
-    static final List<RevokedHolder> REVOKED = List.of(new RevokedHolder("cn:h1", "ou:agents", new LogTime(5)));
     static final List<UsageHistory> USAGE = List.of(new UsageHistory(
             Optional.of(new PoolId("desks")),
             List.of(new HourlyUse(472_222, new HourlyUse.Occupancy(9, 20), new HourlyUse.Occupancy(3, 10)))));
@@ -159,12 +157,13 @@ final class Samples {
                 AuditSamples.ENTRIES,
                 new AuditForgotten(7, 12),
                 List.of(JOIN_TOKEN),
-                REVOKED,
+                List.of(EnrollmentSamples.REVOKED),
                 List.of(SignInSamples.SIGN_IN),
                 List.of(SignInSamples.KNOWN),
                 List.of(SignInSamples.BROWSER),
                 List.of(SignInSamples.LINKED),
                 List.of(EnrollmentSamples.HOST),
+                List.of(CredentialSamples.CREDENTIAL),
                 List.of(AcmeSamples.CHALLENGE),
                 List.of(GatewaySamples.GATEWAY),
                 FactorSamples.IMAGE,
@@ -179,6 +178,7 @@ final class Samples {
                         SignInSamples.COMMANDS,
                         FactorSamples.COMMANDS,
                         EnrollmentSamples.COMMANDS,
+                        CredentialSamples.COMMANDS,
                         AcmeSamples.COMMANDS,
                         ConfigSamples.COMMANDS,
                         GatewaySamples.COMMANDS,
@@ -329,6 +329,7 @@ final class Samples {
                 new Answer.NotificationRuleAnswer(NotificationSamples.RULE),
                 new Answer.JoinTokenAnswer(JOIN_TOKEN),
                 EnrollmentSamples.PERMITTED,
+                new Answer.CredentialAnswer(CredentialSamples.CREDENTIAL),
                 new Answer.UserSignedOut(2),
                 new Answer.SignInUpdated(true),
                 new Answer.SecondFactorChecked(true),
