@@ -148,6 +148,6 @@ public record PoolSettings(
         if (sessions.idleTimeout().isPresent()) {
             return FeatureLevel.IDLE_TIMEOUT;
         }
-        return power.isPresent() ? FeatureLevel.POWER : FeatureLevel.FIRST;
+        return power.map(policy -> policy.timetable().needs()).orElse(FeatureLevel.FIRST);
     }
 }

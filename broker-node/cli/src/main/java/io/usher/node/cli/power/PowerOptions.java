@@ -68,7 +68,8 @@ public final class PowerOptions {
             paramLabel = "DATE,...",
             split = ",",
             hideParamSyntax = true,
-            description = "Days without scheduled minimums, as in 2027-01-01,2027-12-24. Replaces all holidays.")
+            description = "Days without scheduled minimums: dates, yearly dates (MM-DD) and ranges, as in"
+                    + " 2027-05-06,10-03,12-24..01-01. Replaces all holidays.")
     private List<String> holidays = List.of();
 
     @Option(names = "--no-holidays", description = "Remove all holidays.")
