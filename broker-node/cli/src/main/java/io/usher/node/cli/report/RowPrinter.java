@@ -14,14 +14,16 @@ final class RowPrinter<T extends Message> {
     private final Printer printer;
     private final RowLayout<T> layout;
     private final boolean isCsv;
+    private final boolean hasByteOrderMark;
     private final List<Column<T>> columns;
     private final StreamedTable table;
     private boolean hasBegun;
 
-    RowPrinter(Printer printer, RowLayout<T> layout, boolean isCsv) {
+    RowPrinter(Printer printer, RowLayout<T> layout, boolean isCsv, boolean hasByteOrderMark) {
         this.printer = printer;
         this.layout = layout;
         this.isCsv = isCsv;
+        this.hasByteOrderMark = hasByteOrderMark;
         this.columns = layout.table().stream()
                 .filter(column -> !column.wide() || printer.format() == OutputFormat.WIDE)
                 .toList();
@@ -48,7 +50,7 @@ final class RowPrinter<T extends Message> {
     }
 
     private void printCsv(List<T> page) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(hasByteOrderMark && !hasBegun ? "\uFEFF" : "");
         if (!hasBegun && printer.hasHeads()) {
             text.append(
                     Csv.line(layout.csv().stream().map(RowLayout.Field::head).toList()));
