@@ -199,7 +199,7 @@ public final class PemContents {
                 throw new GeneralSecurityException(file + " is a PKCS #12 store (.p12, .pfx); take the certificates and"
                         + " the key out of it: openssl pkcs12 -in " + file
                         + " -nokeys -out NEW.crt; openssl pkcs12 -in "
-                        + file + " -nocerts -nodes -out NEW.key");
+                        + file + " -nocerts -nodes -out NEW.key; add -legacy if openssl reports RC2 as unsupported");
             case KEY ->
                 throw new GeneralSecurityException(file + " is binary (DER) instead of PEM; convert it: openssl pkey"
                         + " -inform der -in " + file + " -out NEW.key");

@@ -1,8 +1,11 @@
 package io.usher.node.tls;
 
 import io.usher.node.pki.PemContents;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.Pkcs12;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,7 +17,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -23,8 +29,10 @@ import javax.net.ssl.X509TrustManager;
  * An administrator's certificate that has passed the checks that browsers make, except for the name.
  *
  * @param privateAuthority the CA that browsers must be told to trust; empty if this machine's trust store has it
+ * @param omitted the subject of an expired cross-certificate that was left out of the chain
  */
-public record SuppliedCertificate(ServerCertificate certificate, Optional<String> privateAuthority) {
+public record SuppliedCertificate(
+        ServerCertificate certificate, Optional<String> privateAuthority, Optional<String> omitted) {
 
     private static final String SERVER_AUTHENTICATION = "1.3.6.1.5.5.7.3.1";
 
@@ -32,18 +40,52 @@ public record SuppliedCertificate(ServerCertificate certificate, Optional<String
      * Reads and checks the files. Certificates may be in any order, and those outside the chain are left out.
      *
      * @param certificates files with the certificate and its issuers
+     * @param password asked for that of a PKCS #12 file
      * @throws GeneralSecurityException if browsers would refuse it; says why, and what to do
      */
-    public static SuppliedCertificate read(List<Path> certificates, Path key, Instant now)
+    public static SuppliedCertificate read(List<Path> certificates, Path key, Supplier<String> password, Instant now)
             throws IOException, GeneralSecurityException {
         // Each file is read once, since it may be a pipe.
-        byte[] first = bytes(certificates.get(0));
-        TlsIdentity identity =
-                TlsIdentity.of(certificates.get(0), first, key, key.equals(certificates.get(0)) ? first : bytes(key));
-        List<X509Certificate> found = new ArrayList<>(identity.chain());
+        Path own = certificates.get(0);
+        byte[] first = unpacked(own, bytes(own), password);
+        byte[] secret = key.equals(own) ? first : unpacked(key, bytes(key), password);
+        List<X509Certificate> issuers = new ArrayList<>();
         for (Path file : certificates.subList(1, certificates.size())) {
-            found.addAll(PemContents.of(file, bytes(file)).certificates());
+            issuers.addAll(PemContents.of(file, bytes(file)).certificates());
         }
+        return of(TlsIdentity.of(own, first, key, secret), issuers, now);
+    }
+
+    /** The same for the contents of files in any order, by name. One of them has the key. */
+    public static SuppliedCertificate of(Map<Path, byte[]> files, Supplier<String> password, Instant now)
+            throws IOException, GeneralSecurityException {
+        Map<Path, byte[]> keys = new TreeMap<>();
+        Map<String, String> certificates = new TreeMap<>();
+        for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+            byte[] bytes = unpacked(file.getKey(), file.getValue(), password);
+            PemContents contents = PemContents.of(file.getKey(), bytes);
+            if (contents.hasKey()) {
+                keys.put(file.getKey(), bytes);
+            }
+            if (contents.hasCertificates() || !contents.hasKey()) {
+                X509Certificate[] found = contents.certificates().toArray(X509Certificate[]::new);
+                certificates.put(file.getKey().toString(), PemFiles.text(found));
+            }
+        }
+        if (keys.size() != 1 || certificates.isEmpty()) {
+            throw new GeneralSecurityException("expected a certificate and one private key, found "
+                    + (keys.size() == 1 ? "only a key" : keys.size() + " keys"));
+        }
+        Map.Entry<Path, byte[]> key = keys.entrySet().iterator().next();
+        Path names = Path.of(String.join(", ", certificates.keySet()));
+        byte[] all = String.join("", certificates.values()).getBytes(StandardCharsets.US_ASCII);
+        return of(TlsIdentity.of(names, all, key.getKey(), key.getValue()), List.of(), now);
+    }
+
+    private static SuppliedCertificate of(TlsIdentity identity, List<X509Certificate> issuers, Instant now)
+            throws GeneralSecurityException {
+        List<X509Certificate> found = new ArrayList<>(identity.chain());
+        found.addAll(issuers);
         // A renewed certificate may have been appended to the old one, for the same key.
         found.sort(Comparator.comparing((X509Certificate each) -> !isCurrent(each, now))
                 .thenComparing(X509Certificate::getNotAfter, Comparator.reverseOrder()));
@@ -55,15 +97,25 @@ public record SuppliedCertificate(ServerCertificate certificate, Optional<String
         return checked(leaf, found, identity.key(), now);
     }
 
+    private static byte[] unpacked(Path name, byte[] file, Supplier<String> password) throws GeneralSecurityException {
+        return Pkcs12.isOne(file) ? Pkcs12.toPem(name, file, password).getBytes(StandardCharsets.US_ASCII) : file;
+    }
+
     private static SuppliedCertificate checked(
             X509Certificate leaf, List<X509Certificate> found, PrivateKey key, Instant now)
             throws GeneralSecurityException {
         List<X509Certificate> roots = systemRoots();
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
         X509Certificate last = leaf;
+        Optional<String> omitted = Optional.empty();
         while (issuer(last, roots.stream()).isEmpty() && !isSignedBy(last, last)) {
             Optional<X509Certificate> next = issuer(last, found.stream().filter(each -> !chain.contains(each)));
             if (next.isEmpty()) {
+                break;
+            }
+            // Browsers that trust a root ignore its certificate from an older root, which CAs still bundle.
+            if (chain.size() > 1 && !isCurrent(next.get(), now) && !isSignedBy(next.get(), next.get())) {
+                omitted = Optional.of(next.get().getSubjectX500Principal().getName());
                 break;
             }
             last = next.get();
@@ -78,9 +130,19 @@ public record SuppliedCertificate(ServerCertificate certificate, Optional<String
         String authority = last.getIssuerX500Principal().getName();
         if (!isPublic && chain.size() == 1 && !isSignedBy(leaf, leaf)) {
             throw new GeneralSecurityException("the chain is incomplete: the certificate of the issuer '" + authority
-                    + "' is missing; give the full chain, or add the issuer's file with --chain");
+                    + "' is missing; give the full chain, or add the issuer's file (--chain)");
         }
-        return new SuppliedCertificate(certificate, isPublic ? Optional.empty() : Optional.of(authority));
+        return new SuppliedCertificate(certificate, isPublic ? Optional.empty() : Optional.of(authority), omitted);
+    }
+
+    /** What the administrator should know, in sentences. */
+    public List<String> notes() {
+        return Stream.of(
+                        omitted.map(name -> "The certificate of '" + name + "' is not valid now, and was left out. That"
+                                + " is harmless if it is a cross-certificate of a root CA."),
+                        privateAuthority.map(name -> "Browsers must trust the CA '" + name + "'."))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static byte[] bytes(Path file) throws IOException, GeneralSecurityException {

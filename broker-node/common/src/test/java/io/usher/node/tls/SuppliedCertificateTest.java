@@ -8,6 +8,7 @@ import io.usher.node.pki.Credentials;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
+import io.usher.node.testing.OpensslCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,9 +17,12 @@ import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A certificate that browsers would refuse is refused before it is installed. */
 class SuppliedCertificateTest {
@@ -40,7 +44,7 @@ class SuppliedCertificateTest {
     private SuppliedCertificate read(X509Certificate... certificates) throws Exception {
         Path key = Files.writeString(folder.resolve("desk.key"), PemFiles.text(keys.getPrivate()));
         Path chain = Files.writeString(folder.resolve("desk.crt"), PemFiles.text(certificates));
-        return SuppliedCertificate.read(List.of(chain), key, NOW);
+        return SuppliedCertificate.read(List.of(chain), key, () -> "", NOW);
     }
 
     private void assertRefused(String why, X509Certificate... certificates) {
@@ -62,6 +66,43 @@ class SuppliedCertificateTest {
         assertThat(found.privateAuthority()).contains("CN=Corp CA");
     }
 
+    @ParameterizedTest
+    @CsvSource({"-legacy,x", "-legacy,''", "-legacy,Grüße", "'',x", "'',''", "'',Grüße"})
+    void readsAPfxFile(String options, String password) throws Exception {
+        Path pfx = OpensslCertificates.in(folder).pfx(options, password);
+
+        assertThat(readPfx(pfx, password).certificate().chain()).hasSize(2);
+    }
+
+    @Test
+    void saysWhyAPfxFileCannotBeRead() throws Exception {
+        OpensslCertificates files = OpensslCertificates.in(folder);
+        Path pfx = files.pfx("-legacy", "x");
+
+        assertThatThrownBy(() -> readPfx(pfx, "")).hasMessageEndingWith("is required");
+        assertThatThrownBy(() -> readPfx(pfx, "y")).hasMessageEndingWith("is wrong");
+        assertThatThrownBy(() -> readPfx(pfx, "ü")).hasMessageEndingWith("is wrong");
+        Files.write(pfx, Arrays.copyOf(Files.readAllBytes(pfx), 500));
+        assertThatThrownBy(() -> readPfx(pfx, "x")).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> readPfx(files.pfx("-nokeys", "x"), "x")).hasMessageContaining("with its private key");
+    }
+
+    private static SuppliedCertificate readPfx(Path pfx, String password) throws Exception {
+        return SuppliedCertificate.read(List.of(pfx), pfx, () -> password, Instant.now());
+    }
+
+    @Test
+    void leavesOutAnExpiredCrossCertificate() throws Exception {
+        Path made = OpensslCertificates.in(folder).folder();
+        List<Path> files = List.of(made.resolve("leaf.crt"), made.resolve("cross.crt"), made.resolve("issuer.crt"));
+
+        SuppliedCertificate found = SuppliedCertificate.read(files, made.resolve("leaf.key"), () -> "", Instant.now());
+
+        assertThat(found.certificate().chain()).hasSize(2);
+        assertThat(found.omitted()).contains("CN=root");
+        assertThat(found.privateAuthority()).contains("CN=root");
+    }
+
     @Test
     void refusesACurveThatChromiumLacks() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -72,7 +113,7 @@ class SuppliedCertificateTest {
         Path file = Files.writeString(
                 folder.resolve("desk.pem"), PemFiles.text(large.getPrivate()) + PemFiles.text(leaf, issuer));
 
-        assertThatThrownBy(() -> SuppliedCertificate.read(List.of(file), file, NOW))
+        assertThatThrownBy(() -> SuppliedCertificate.read(List.of(file), file, () -> "", NOW))
                 .hasMessageContaining("ECDSA key of 521 bits");
     }
 

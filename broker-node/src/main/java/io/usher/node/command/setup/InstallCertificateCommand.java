@@ -2,7 +2,7 @@ package io.usher.node.command.setup;
 
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
-import io.usher.node.cli.FileFailureText;
+import io.usher.node.cli.security.CertificateOptions;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.command.setup.PortalSetup.Portal;
 import io.usher.node.config.option.Sources;
@@ -20,15 +20,13 @@ import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Installs an administrator's certificate for the portal of this machine. */
 @Command(
@@ -40,24 +38,12 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  usher gateway install-certificate fullchain.pem privkey.pem --name desk.example.net",
-            "  usher gateway install-certificate desk.crt desk.key --chain issuer.crt"
+            "  usher gateway install-certificate desk.crt desk.key --chain issuer.crt",
+            "  usher gateway install-certificate desk.pfx --password-file password.txt"
         })
 public final class InstallCertificateCommand extends SetupCommand {
-    @Parameters(index = "0", paramLabel = "CERTIFICATE", description = "File with the certificate and its chain.")
-    private Path certificate = Path.of("");
-
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "KEY",
-            description = "File with the unencrypted private key. Default: the certificate's file.")
-    private Optional<Path> key = Optional.empty();
-
-    @Option(
-            names = "--chain",
-            paramLabel = "FILE",
-            description = "A further file with certificates of issuers. Can be repeated.")
-    private List<Path> chain = new ArrayList<>();
+    @Mixin
+    private CertificateOptions source;
 
     @Option(
             names = "--name",
@@ -74,7 +60,8 @@ public final class InstallCertificateCommand extends SetupCommand {
         PortalConfig config = portal();
         PortalConfig.Tls tls = config.tls().orElseThrow(this::ownFiles);
         PortalFiles files = tls.trustedFiles().orElseThrow(this::ownFiles);
-        SuppliedCertificate supplied = read();
+        SuppliedCertificate supplied =
+                source.read(surroundings().terminal(), surroundings().clock().instant());
         ServerCertificate installed = supplied.certificate();
         Portal portal = new Portal(config.listen(), List.of(nameIn(installed, tls.ownNames())));
         List<SetupStep> steps = new ArrayList<>(List.of(new Installed(installed, files)));
@@ -83,7 +70,7 @@ public final class InstallCertificateCommand extends SetupCommand {
         } else {
             notes.add("The gateway is not running. It uses the certificate when it starts.");
         }
-        supplied.privateAuthority().ifPresent(name -> notes.add("Browsers must trust the CA '" + name + "'."));
+        notes.addAll(supplied.notes());
         if (Files.exists(folders().brokerSocket())) {
             steps.add(new PortalUrl(
                     new LocalBroker(folders()), portal.url(), host -> wantedName.isEmpty() || installed.covers(host)));
@@ -120,19 +107,6 @@ public final class InstallCertificateCommand extends SetupCommand {
                 folders().configuration(Service.GATEWAY) + " names the portal's files itself, or has no tls.directory",
                 "replace those files; or set portal.names instead of portal.certificate and portal.key, restart the"
                         + " gateway, and run the command again");
-    }
-
-    private SuppliedCertificate read() {
-        try {
-            return SuppliedCertificate.read(
-                    Stream.concat(Stream.of(certificate), chain.stream()).toList(),
-                    key.orElse(certificate),
-                    surroundings().clock().instant());
-        } catch (IOException e) {
-            throw refused(ExitCode.USAGE, FileFailureText.of(e), "check the path and run the command again");
-        } catch (GeneralSecurityException e) {
-            throw refused(ExitCode.USAGE, String.valueOf(e.getMessage()), "correct this and run the command again");
-        }
     }
 
     private String nameIn(ServerCertificate installed, List<String> ofPortal) {
