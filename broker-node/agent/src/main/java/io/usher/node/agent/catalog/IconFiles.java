@@ -1,6 +1,8 @@
 package io.usher.node.agent.catalog;
 
 import io.usher.core.model.resource.Icon;
+import io.usher.node.files.ImageScaler;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -12,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.imageio.stream.FileImageInputStream;
+import javax.imageio.stream.ImageInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,9 +116,10 @@ final class IconFiles {
     }
 
     private static Optional<Png> scale(Path file) {
-        try {
+        try (ImageInputStream in = new FileImageInputStream(file.toFile())) {
+            BufferedImage image = ImageScaler.read(in, "png", /* maxSide= */ 4096, /* decodedSide= */ 512);
             for (int pixels : SCALED_PIXELS) {
-                Optional<Png> scaled = png(PngScaler.scale(file, pixels));
+                Optional<Png> scaled = png(ImageScaler.toPng(image, pixels, pixels));
                 if (scaled.isPresent()) {
                     return scaled;
                 }

@@ -3,6 +3,7 @@ package io.usher.node.cli.site;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.image.ImageKind;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.ReadCommand;
@@ -17,9 +18,6 @@ import io.usher.proto.v1.GetBrandingRequest;
 import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateBrandingResponse;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +83,7 @@ public final class BrandingCommand extends CommandGroup {
                 names = "--logo",
                 paramLabel = "FILE",
                 converter = LogoConverter.class,
-                description = "A PNG image of up to 64 KiB, or none.")
+                description = "A PNG or JPEG file, which is scaled down if necessary, or none.")
         private Optional<String> logo = Optional.empty();
 
         @Option(names = "--color", paramLabel = "COLOR", description = "The accent color, such as '#00558c'.")
@@ -123,29 +121,14 @@ public final class BrandingCommand extends CommandGroup {
         }
     }
 
-    /** Reads a file into a data URL. The brokers check its format and size. */
+    /** Reads an image file into a data URL. */
     static final class LogoConverter implements ITypeConverter<String> {
-
-        /** Above the brokers' limit, so that their error can say by how much a logo is too large. */
-        private static final int MAX_BYTES = 256 << 10;
-
         @Override
         public String convert(String value) {
-            if (value.isEmpty() || value.equals("none")) {
-                return "";
-            }
-            try (InputStream file = Files.newInputStream(Path.of(value))) {
-                byte[] picture = file.readNBytes(MAX_BYTES + 1);
-                if (picture.length > MAX_BYTES) {
-                    throw new TypeConversionException("expected a PNG of at most 64 KiB; scale the image down");
-                }
-                String logo = IconText.of(picture);
-                if (IconText.isTruncated(logo)) {
-                    throw new TypeConversionException("the PNG is incomplete; save it again");
-                }
-                return logo;
-            } catch (IOException e) {
-                throw new TypeConversionException("expected a PNG file or none, and cannot read " + value);
+            try {
+                return value.isEmpty() || value.equals("none") ? "" : ImageKind.LOGO.read(Path.of(value));
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
             }
         }
     }
