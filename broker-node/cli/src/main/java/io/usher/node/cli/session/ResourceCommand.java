@@ -98,8 +98,8 @@ public final class ResourceCommand extends CommandGroup {
                 paramLabel = "NAME|FILE",
                 converter = IconConverter.class,
                 description = "Icon in the portal: desktop, application, terminal, document, spreadsheet,"
-                        + " presentation, browser, mail, files, picture, code, database, or a PNG of at most 16"
-                        + " KiB as a data URL or, on the command line, as a file. '' for the default icon.")
+                        + " presentation, browser, mail, files, picture, code, database, a PNG or JPEG file, or a"
+                        + " PNG of at most 16 KiB as a data URL. '' for the default icon.")
         private Optional<String> icon = Optional.empty();
 
         @Option(
