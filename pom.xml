@@ -69,6 +69,7 @@
     <cbor.version>4.5.6</cbor.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <unboundid.version>7.0.6</unboundid.version>
+    <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.2.3</vertx.version>
 
     <!-- What generates code. Not every gRPC generator is published for Linux: see proto/README.md. -->

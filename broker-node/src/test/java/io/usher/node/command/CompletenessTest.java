@@ -128,6 +128,8 @@ class CompletenessTest {
             "queue list --pool p",
             "queue watch q-1-0",
             "queue cancel q-1-0 --yes",
+            "host history h",
+            "pool history",
             "pool usage",
             "pool applications p",
             "pool drain p",

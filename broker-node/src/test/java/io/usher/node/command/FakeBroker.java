@@ -36,6 +36,7 @@ import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.LoadHistoryServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.QueueServiceGrpc;
@@ -86,6 +87,7 @@ public final class FakeBroker implements AutoCloseable {
             HostHealthServiceGrpc.getServiceDescriptor(),
             HostIdentityServiceGrpc.getServiceDescriptor(),
             HostServiceGrpc.getServiceDescriptor(),
+            LoadHistoryServiceGrpc.getServiceDescriptor(),
             PoolServiceGrpc.getServiceDescriptor(),
             ResourceServiceGrpc.getServiceDescriptor(),
             RoleServiceGrpc.getServiceDescriptor(),

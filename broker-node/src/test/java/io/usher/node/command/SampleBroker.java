@@ -43,6 +43,7 @@ import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
+import io.usher.node.api.history.LoadHistoryGrpc;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerFacts;
 import io.usher.node.api.membership.BrokerGrpc;
@@ -98,6 +99,7 @@ final class SampleBroker implements AutoCloseable {
     private final WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);
     private final AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
     private final WhatIfGrpc whatIf = new WhatIfGrpc(calls);
+    private final LoadHistoryGrpc history = new LoadHistoryGrpc(calls);
     private final ReplayGrpc replay = new ReplayGrpc(calls, recorder);
     private final BackupGrpc backup = new BackupGrpc(calls);
     private final SampleRecord record = new SampleRecord();
@@ -164,6 +166,7 @@ final class SampleBroker implements AutoCloseable {
                         SampleApplications.checks(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, waiting),
+                        history,
                         whatIf,
                         replay,
                         record.service(calls, broker),
@@ -188,6 +191,7 @@ final class SampleBroker implements AutoCloseable {
         for (PoolId pool : view().pools().stream().map(Pool::id).toList()) {
             commit(new AdmitNext(pool));
         }
+        history.sample(Runnable::run);
         broker.elapse(time);
         commit(new ExpireQueue(10));
         commit(new ReviewScaling());

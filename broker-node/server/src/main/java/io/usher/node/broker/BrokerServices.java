@@ -164,6 +164,7 @@ final class BrokerServices {
                 new SessionGrpc(calls, tickets, watches),
                 new QueueGrpc(calls, waiting),
                 open.add(new WhatIfGrpc(calls)),
+                HistoryWiring.serve(calls, parts.replication(), threads),
                 replay(calls),
                 ReportWiring.serve(calls, parts, threads, open),
                 open.add(backups.forClients(calls)),

@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
             HostCommand.ListAll.class,
             HostCommand.Get.class,
             HostCommand.Describe.class,
+            HistoryCommand.OfHost.class,
             HostCheckCommand.class,
             HostTrustCommand.class,
             HostCommand.Update.class,

@@ -54,6 +54,7 @@ import picocli.CommandLine.Parameters;
             PoolCommand.Create.class,
             PoolCommand.Get.class,
             PoolCommand.ListAll.class,
+            HistoryCommand.OfPool.class,
             PoolUsageCommand.class,
             PoolApplicationsCommand.class,
             PoolCommand.Update.class,

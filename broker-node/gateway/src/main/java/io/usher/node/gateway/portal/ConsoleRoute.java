@@ -27,6 +27,7 @@ import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.LoadHistoryServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.QueueServiceGrpc;
@@ -86,6 +87,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                                     DecisionServiceGrpc.getServiceDescriptor(),
                                     FolderServiceGrpc.getServiceDescriptor(),
                                     HostServiceGrpc.getServiceDescriptor(),
+                                    LoadHistoryServiceGrpc.getServiceDescriptor(),
                                     NotificationServiceGrpc.getServiceDescriptor(),
                                     PoolServiceGrpc.getServiceDescriptor(),
                                     QueueServiceGrpc.getServiceDescriptor(),

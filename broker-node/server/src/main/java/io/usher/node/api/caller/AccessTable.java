@@ -22,6 +22,7 @@ import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.LoadHistoryServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -170,6 +171,7 @@ public final class AccessTable {
     }
 
     private static void catalogue() {
+        rows(LoadHistoryServiceGrpc.SERVICE_NAME, READERS, "GetLoadHistory");
         rows(PoolServiceGrpc.SERVICE_NAME, READERS, "GetPool", "ListPools", "ListPoolUsage");
         rows(PoolServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreatePool", "UpdatePool", "DeletePool");
         rows(PoolServiceGrpc.SERVICE_NAME, OPERATORS, "ControlPoolLogons");
