@@ -61,6 +61,7 @@ import io.usher.core.command.UpdateResource;
 import io.usher.core.command.UpdateSchedule;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
@@ -241,6 +242,7 @@ class CommandCompletenessTest {
         send("notification set lost --when lost-hosts", SetNotificationRule.class);
         send("notification delete lost --yes", DeleteNotificationRule.class);
         send("site set-address --load-balancer desk.example.net", SetSharedAddress.class);
+        send("site config set windows.domain=CORP", UpdateSiteConfig.class);
         send("gateway remove gw1 --yes", RemoveGateway.class);
         sendForCertificates(folder);
         send("console --url https://portal", CreateSignIn.class);

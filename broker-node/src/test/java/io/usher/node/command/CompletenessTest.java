@@ -12,6 +12,7 @@ import io.usher.proto.v1.CreateResourceResponse;
 import io.usher.proto.v1.GetAuthorityStatusResponse;
 import io.usher.proto.v1.GetClusterStatusResponse;
 import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.GetSiteConfigResponse;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.InstalledApplication;
 import io.usher.proto.v1.ListFoldersResponse;
@@ -117,6 +118,10 @@ class CompletenessTest {
             "gateway remove g --yes",
             "site set-address --virtual-ip 10.0.0.100",
             "site remove-address --yes",
+            "site config show",
+            "site config set windows.domain=CORP",
+            "site config unset windows",
+            "site config test windows",
             "branding get",
             "branding update --title t",
             "notification list",
@@ -242,6 +247,9 @@ class CompletenessTest {
             broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
             broker.answer("GetAuthorityStatus", GetAuthorityStatusResponse.getDefaultInstance());
             answerForAnApplication(broker);
+            GetSiteConfigResponse.Builder config = GetSiteConfigResponse.newBuilder();
+            config.getConfigBuilder().addSectionsBuilder().addSettingsBuilder().setKey("windows.domain");
+            broker.answer("GetSiteConfig", config.build());
             for (String command : COMMANDS) {
                 Run run = Run.against(broker, command.split(" "));
                 assertThat(run.code()).as(command + ": " + run.err()).isNotEqualTo(ExitCode.USAGE);

@@ -52,6 +52,7 @@ import io.usher.proto.v1.SettingsServiceGrpc;
 import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import java.io.IOException;
@@ -99,6 +100,7 @@ public final class FakeBroker implements AutoCloseable {
             FolderServiceGrpc.getServiceDescriptor(),
             GatewayServiceGrpc.getServiceDescriptor(),
             SharedAddressServiceGrpc.getServiceDescriptor(),
+            SiteConfigServiceGrpc.getServiceDescriptor(),
             SessionServiceGrpc.getServiceDescriptor(),
             SettingsServiceGrpc.getServiceDescriptor(),
             SiteServiceGrpc.getServiceDescriptor());

@@ -29,6 +29,7 @@ class SettingsKeysTest {
 
     private static final Map<SettingsKind, String> COMMANDS = new EnumMap<>(Map.of(
             SettingsKind.SITE, "site update",
+            SettingsKind.BRANDING, "branding update",
             SettingsKind.FOLDERS, "folder create",
             SettingsKind.POOLS, "pool create",
             SettingsKind.RESOURCES, "resource create",

@@ -16,6 +16,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.settings.SettingKey;
 import io.usher.node.cli.settings.SettingsKind;
 import io.usher.proto.v1.AddHostRequest;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.Folder;
@@ -98,7 +99,7 @@ class SettingsRoundTripTest {
     private static List<String> settings(SampleBroker broker) {
         var view = broker.view();
         return Stream.of(
-                        view.site().stream().map(site -> site.displayName() + site.settings()),
+                        view.site().stream().map(site -> site.displayName() + site.settings() + site.branding()),
                         view.folders().stream().map(one -> one.id() + " " + one.settings()),
                         view.pools().stream().map(one -> one.id() + " " + one.description() + one.settings()),
                         view.resources().stream().map(one -> one.id() + " " + one.kind() + one.settings()),
@@ -129,6 +130,7 @@ class SettingsRoundTripTest {
 
         void fill() {
             vary(SettingsKind.SITE, Site.newBuilder().setName("site"));
+            vary(SettingsKind.BRANDING, Branding.newBuilder().setName("branding"));
             for (String id : random.ids()) {
                 make(change -> change.getCreatePoolBuilder().setPoolId(id).getPoolBuilder());
                 make(change -> change.getCreateFolderBuilder().setFolderId(id).getFolderBuilder());

@@ -7,12 +7,21 @@ import io.usher.node.configstore.ConfigStore;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.factor.FactorKeys;
 import io.usher.node.replication.ReplicatedBroker;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.SiteSections;
+import io.usher.proto.v1.SiteConfigMachine;
+import io.usher.proto.v1.SiteConfigTestResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The site's configuration for a broker in memory. */
 public final class SampleConfig {
+    /** The password that the directory accepts. */
+    public static final String PASSWORD = "correct horse";
+
+    static final Path KEYS = Path.of("target", "site-keys");
 
     private SampleConfig() {}
 
@@ -21,9 +30,30 @@ public final class SampleConfig {
         return new ConfigStore(broker, new FactorKeys(new FactorKeyFiles(folder), List::of, Runnable::run));
     }
 
-    /** The service with the product's sections, without tests. */
+    /** The service with the product's sections. Gateway gw1 tests the directory, and gw2 overrides the domain. */
     public static SiteConfigGrpc service(Calls calls, ReplicatedBroker broker) {
-        return new SiteConfigGrpc(
-                calls, SiteSections.CATALOG, store(broker, Path.of("target", "site-keys")), new ConfigHooks());
+        ConfigHooks hooks = new ConfigHooks();
+        hooks.addTest(
+                "sign-in.directory",
+                (call, values, user) -> CompletableFuture.completedFuture(List.of(testDirectory(values, user))));
+        hooks.addMachines(call -> CompletableFuture.completedFuture(List.of(SiteConfigMachine.newBuilder()
+                .setMachine("gateways/gw2")
+                .setSection("windows")
+                .setState(SiteConfigMachine.State.STATE_OVERRIDDEN)
+                .build())));
+        return new SiteConfigGrpc(calls, SiteSections.CATALOG, store(broker, KEYS), hooks);
+    }
+
+    private static SiteConfigTestResult testDirectory(ConfigValues values, String user) {
+        SiteConfigTestResult.Builder result = SiteConfigTestResult.newBuilder().setMachine("gateways/gw1");
+        result.addStepsBuilder()
+                .setTitle("Connect to " + values.get(DirectorySection.SERVERS).get(0));
+        SiteConfigTestResult.Step.Builder bind = result.addStepsBuilder().setTitle("Bind");
+        if (!values.find(DirectorySection.PASSWORD).orElse(PASSWORD).equals(PASSWORD)) {
+            bind.setFailed(true).setDetail("wrong password");
+        } else if (!user.isEmpty()) {
+            result.setUser(user).addGroups("staff").addGroups("sales");
+        }
+        return result.build();
     }
 }

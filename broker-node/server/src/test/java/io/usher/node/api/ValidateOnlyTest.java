@@ -96,6 +96,7 @@ class ValidateOnlyTest {
             Map.entry("CheckPassword", "it changes nothing in the site"),
             Map.entry("EndOwnSession", "it changes no setting; staff try it with RequestActions"),
             Map.entry("CheckHost", "it changes nothing"),
+            Map.entry("TestSiteConfig", "it changes nothing"),
             Map.entry("ReportHostIdentity", "it reports what is so"),
             Map.entry("ReportLogon", "it reports what has happened already"),
             Map.entry("StartShadow", "it changes nothing, and is only put on record"),
@@ -172,6 +173,7 @@ class ValidateOnlyTest {
         api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         change("UpdateSecuritySettings", "security_settings { strict: true }");
         change("UpdateBranding", "branding { title: 'Example' }");
+        change("UpdateSiteConfig", "changes { key: 'windows.domain' values: 'CORP' }");
         api.broker.apply(
                 new RegisterGateway(new GatewayId("gw1"), new GatewayProfile("1", "", List.of(), List.of()), true));
         change("SetSharedAddress", "shared_address { load_balancer: 'desk.example.net' }");

@@ -10,15 +10,13 @@ import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.AppliedTable;
 import io.usher.node.cli.power.PowerChecks;
-import io.usher.node.cli.security.LockoutOption;
 import io.usher.proto.v1.ChangeSettingsRequest;
-import io.usher.proto.v1.ChangeSettingsResponse;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsCopy;
-import io.usher.proto.v1.SettingsServiceGrpc;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +59,7 @@ public final class ApplyCommand extends ChangeCommand {
     private Confirmation confirmation;
 
     @Mixin
-    private LockoutOption lockout;
+    private BatchOptions batch;
 
     @Override
     public OutputFormat defaultFormat() {
@@ -79,18 +77,12 @@ public final class ApplyCommand extends ChangeCommand {
         settings.warnings().stream().limit(MAX_PROBLEMS).forEach(warning -> printNote("warning: " + warning));
         confirmDeletions(plan);
         plan.forEach(change -> change.request().ifPresent(request -> checkPower(broker, request)));
-        ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), request -> send(broker, request));
+        ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), batch.sender(this, broker, printer));
         print(outcome.changes(), printer);
         outcome.remark().ifPresent(this::printNote);
         outcome.requireDone("cannot apply the settings");
         outcome.summarize(printer, ChangeVerb.APPLY);
         return ExitCode.DONE;
-    }
-
-    private void send(BrokerClient broker, ChangeSettingsRequest request) {
-        ChangeSettingsResponse response =
-                broker.call(SettingsServiceGrpc.getChangeSettingsMethod(), lockout.addTo(request, this));
-        LockoutOption.warn(this, response.getWarningsList());
     }
 
     private static void requireNoProblem(List<String> problems) {
@@ -140,9 +132,9 @@ public final class ApplyCommand extends ChangeCommand {
 
     private void confirmDeletions(List<PlannedChange> plan) {
         List<String> deleted = plan.stream()
-                .map(PlannedChange::change)
-                .filter(change -> change.getChange() == Change.CHANGE_DELETE)
-                .map(SettingsChange::getObject)
+                .flatMap(step -> step.change().getChange() == Change.CHANGE_DELETE
+                        ? Stream.of(step.change().getObject())
+                        : ConfigPlan.pruned(step))
                 .toList();
         if (!deleted.isEmpty() && !isDryRun()) {
             String names = deleted.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));

@@ -15,7 +15,6 @@ import io.usher.node.config.option.RawValue;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Result;
-import io.usher.proto.v1.SettingsServiceGrpc;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +59,9 @@ public final class ChangeRun {
 
         /** A fault of the object, or of one of its fields as in pool.ticket_lifetime. */
         private static Refused of(PlannedChange change, String field, String why) {
+            if (change.change().getObject().equals(ConfigFile.SECTION) && !field.isEmpty()) {
+                return new Refused(change, change.lines().getOrDefault(field, ""), field + ": " + why);
+            }
             String name = field.substring(field.lastIndexOf('.') + 1);
             return new Refused(change, change.lines().getOrDefault(name, change.place()), why);
         }
@@ -134,17 +136,9 @@ public final class ChangeRun {
      * Carries it out; a dry run gets the same verdict.
      *
      * @param requestId the id under which it can be repeated; empty for a new one
+     * @param send makes the call that applies the changes together
      */
-    public static Outcome of(List<PlannedChange> plan, BrokerClient broker, Optional<String> requestId) {
-        return of(
-                plan,
-                broker,
-                requestId,
-                request -> broker.call(SettingsServiceGrpc.getChangeSettingsMethod(), request));
-    }
-
-    /** @param send makes the call that applies the changes together */
-    static Outcome of(
+    public static Outcome of(
             List<PlannedChange> plan,
             BrokerClient broker,
             Optional<String> requestId,

@@ -23,6 +23,7 @@ import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SetNotificationRuleRequest;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,7 @@ final class Changes {
 
     private static final List<Supplier<ServiceDescriptor>> SERVICES = List.of(
             SiteServiceGrpc::getServiceDescriptor,
+            SiteConfigServiceGrpc::getServiceDescriptor,
             FolderServiceGrpc::getServiceDescriptor,
             PoolServiceGrpc::getServiceDescriptor,
             ResourceServiceGrpc::getServiceDescriptor,

@@ -1,10 +1,14 @@
 package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.table.RoleGrantTable;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.FolderServiceGrpc;
+import io.usher.proto.v1.GetBrandingRequest;
 import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListFoldersRequest;
@@ -27,6 +31,8 @@ import java.util.Map;
 
 /** The objects that a site has at present. */
 final class CurrentObjects {
+    static final Branding NO_BRANDING =
+            Branding.newBuilder().setName("branding").build();
 
     private CurrentObjects() {}
 
@@ -49,6 +55,7 @@ final class CurrentObjects {
             case SITE ->
                 List.of(broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
                         .getSite());
+            case BRANDING -> List.of(branding(broker));
             case FOLDERS -> {
                 var all = ListFoldersRequest.getDefaultInstance();
                 yield pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), all)
@@ -66,6 +73,19 @@ final class CurrentObjects {
             }
             case SCHEDULES, NOTIFICATIONS, ROLES, HOSTS -> others(kind, broker, pages);
         };
+    }
+
+    /** Brokers of the first releases have none. */
+    private static Branding branding(BrokerClient broker) {
+        try {
+            return broker.call(SiteServiceGrpc.getGetBrandingMethod(), GetBrandingRequest.getDefaultInstance())
+                    .getBranding();
+        } catch (CallFailedException e) {
+            if (e.details().decisive().code() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return NO_BRANDING;
+        }
     }
 
     private static List<? extends Message> others(SettingsKind kind, BrokerClient broker, PageReader pages) {

@@ -10,6 +10,7 @@ import io.usher.node.cli.output.IconText;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Table;
+import io.usher.node.cli.siteconfig.ServedConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Print the settings of the site as a file for 'usher apply': only what differs from the defaults.",
-            "It does not include sessions, bindings, brokers, keys, or whether a host is drained or disabled."
+            "It does not include sessions, bindings, brokers, secrets, keys, or whether a host is drained or disabled."
         },
         footer = {"  usher export > site.yaml", "  usher export pools resources", "  usher export pool office lab"})
 public final class ExportCommand extends ClientCommand {
@@ -49,11 +50,17 @@ public final class ExportCommand extends ClientCommand {
     public ExitCode run(BrokerClient broker, Printer printer) {
         SiteExport export = new SiteExport();
         Map<String, Object> sections = new LinkedHashMap<>();
-        chosen().forEach((kind, names) -> {
+        Choice choice = chosen();
+        choice.names().forEach((kind, names) -> {
             Map<String, Message> objects = chosen(CurrentObjects.of(kind, broker), names);
             export.section(kind, objects.values(), !names.isEmpty())
                     .ifPresent(section -> sections.put(kind.word(), section));
         });
+        if (choice.hasConfig()) {
+            Optional.of(ConfigFile.export(ServedConfig.readIfSupported(broker)))
+                    .filter(config -> !config.isEmpty())
+                    .ifPresent(config -> sections.put(ConfigFile.SECTION, config));
+        }
         switch (printer.format()) {
             case YAML -> printer.raw(notingSize(ExportText.yaml(sections)));
             case JSON -> printer.line(notingSize(ExportText.json(sections)));
@@ -74,7 +81,7 @@ public final class ExportCommand extends ClientCommand {
     private static List<String> names(Map<String, Object> sections) {
         List<String> names = new ArrayList<>();
         sections.forEach((section, objects) -> {
-            if (section.equals(SettingsKind.SITE.word())) {
+            if (isSingle(section)) {
                 names.add(section);
             } else {
                 ((Map<?, ?>) objects).keySet().forEach(name -> names.add(section + "/" + name));
@@ -86,7 +93,7 @@ public final class ExportCommand extends ClientCommand {
     private static Table table(Map<String, Object> sections, Printer printer) {
         Table table = printer.table("OBJECT", "SETTING", "VALUE");
         sections.forEach((section, objects) -> {
-            if (section.equals(SettingsKind.SITE.word())) {
+            if (isSingle(section)) {
                 rows(section, objects, table);
             } else {
                 ((Map<?, ?>) objects).forEach((name, settings) -> rows(section + "/" + name, settings, table));
@@ -104,13 +111,23 @@ public final class ExportCommand extends ClientCommand {
         }
     }
 
-    /** The names that are wanted of each kind; none for all. */
-    private Map<SettingsKind, Set<String>> chosen() {
+    /** @param names those that are wanted of each kind; none for all */
+    private record Choice(Map<SettingsKind, Set<String>> names, boolean hasConfig) {}
+
+    private Choice chosen() {
+        boolean hasConfig = wanted.isEmpty();
+        boolean expectsName = false;
         Map<SettingsKind, Set<String>> chosen = new EnumMap<>(SettingsKind.class);
         Optional<SettingsKind> kind = Optional.empty();
         for (String word : wanted) {
             Optional<SettingsKind> next = kind(word);
-            if (next.isPresent()) {
+            // In "pool branding" the second word is a name, as it was before there was such a section.
+            boolean isName = expectsName && next.orElse(SettingsKind.BRANDING) == SettingsKind.BRANDING;
+            if (!isName && word.equals(ConfigFile.SECTION)) {
+                hasConfig = true;
+                kind = Optional.empty();
+            } else if (!isName && next.isPresent()) {
+                expectsName = SettingsKind.of(word).isEmpty();
                 kind = next;
                 chosen.computeIfAbsent(next.get(), one -> new TreeSet<>());
             } else if (kind.isPresent()) {
@@ -118,18 +135,18 @@ public final class ExportCommand extends ClientCommand {
             } else {
                 throw new ParameterException(
                         spec().commandLine(),
-                        "expected one of " + String.join(", ", words()) + ", found '" + word + "'"
-                                + SettingReader.meant(word, words()));
+                        "expected one of " + String.join(", ", SettingsFile.sections()) + ", found '" + word + "'"
+                                + SettingReader.meant(word, SettingsFile.sections()));
             }
         }
         if (wanted.isEmpty()) {
             Arrays.stream(SettingsKind.values()).forEach(all -> chosen.put(all, Set.of()));
         }
-        return chosen;
+        return new Choice(chosen, hasConfig);
     }
 
-    private static List<String> words() {
-        return Arrays.stream(SettingsKind.values()).map(SettingsKind::word).toList();
+    private static boolean isSingle(String section) {
+        return SettingsKind.of(section).map(SettingsKind::isSingle).orElse(true);
     }
 
     private static Optional<SettingsKind> kind(String word) {

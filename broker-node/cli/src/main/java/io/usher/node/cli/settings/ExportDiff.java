@@ -3,9 +3,11 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.SettingsExport;
 import io.usher.proto.v1.Site;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +18,18 @@ final class ExportDiff implements DesiredSettings {
     private final Map<SettingsKind, List<? extends Message>> objects;
 
     ExportDiff(SettingsExport export) {
-        this.objects = Map.of(
+        this.objects = new EnumMap<>(Map.of(
                 SettingsKind.SITE, List.of(export.getSite()),
                 SettingsKind.FOLDERS, export.getFoldersList(),
                 SettingsKind.POOLS, export.getPoolsList(),
                 SettingsKind.RESOURCES, export.getResourcesList(),
                 SettingsKind.SCHEDULES, export.getSchedulesList(),
-                SettingsKind.ROLES, export.getRoleGrantsList());
+                SettingsKind.ROLES, export.getRoleGrantsList()));
+        if (export.hasBranding()) {
+            Branding named =
+                    export.getBranding().toBuilder().setName("branding").build();
+            objects.put(SettingsKind.BRANDING, List.of(named));
+        }
     }
 
     /** The kinds that an export has. */
@@ -43,8 +50,10 @@ final class ExportDiff implements DesiredSettings {
             return new ObjectDiff(object, Changes.ALL, List.of(), List.of(), "", Map.of());
         }
         FieldDescriptor etag = object.getDescriptorForType().findFieldByName("etag");
-        Message guarded =
-                object.toBuilder().setField(etag, present.getField(etag)).build();
+        // The branding has the site's etag, which an earlier change of the same batch may replace.
+        Message guarded = object instanceof Branding
+                ? object
+                : object.toBuilder().setField(etag, present.getField(etag)).build();
         // A site of a later version may have fields that the other one cannot change; it says which.
         FieldMask mask = object instanceof Site ? settableOfSite() : Changes.ALL;
         return new ObjectDiff(

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -29,6 +30,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class ExportText {
     private static final int WIDTH = 120;
     private static final CharMatcher SEPARATORS = CharMatcher.anyOf("\u2028\u2029");
+
+    /** Lines that a literal block keeps as they are. */
+    private static final Pattern BLOCK = Pattern.compile("(?!\\s)(?!.*( \\n|\\s\\z))[\\n\\P{C}]+", Pattern.DOTALL);
 
     private ExportText() {}
 
@@ -58,12 +62,17 @@ final class ExportText {
      * them again. The tag tells 'usher apply' that their escapes are meant, and are no part of a Windows path.
      */
     private static Event withSeparatorsEscaped(Event event) {
-        if (event instanceof ScalarEvent scalar && SEPARATORS.matchesAnyOf(scalar.getValue())) {
+        if (event instanceof ScalarEvent scalar && needsEscapes(scalar.getValue())) {
             ImplicitTuple withTag = new ImplicitTuple(false, false);
             return new ScalarEvent(
                     null, Tag.STR.getValue(), withTag, scalar.getValue(), null, null, ScalarStyle.DOUBLE_QUOTED);
         }
         return event;
+    }
+
+    private static boolean needsEscapes(String text) {
+        return SEPARATORS.matchesAnyOf(text)
+                || (text.contains("\n") && !BLOCK.matcher(text).matches());
     }
 
     static String json(Map<String, ?> sections) {
@@ -106,6 +115,7 @@ final class ExportText {
     /** A text that would be read as something else gets quotes. */
     private static Node scalar(Object value) {
         Tag tag = value instanceof Boolean ? Tag.BOOL : value instanceof Number ? Tag.INT : Tag.STR;
-        return new ScalarNode(tag, value.toString(), null, null, ScalarStyle.PLAIN);
+        String text = value.toString();
+        return new ScalarNode(tag, text, null, null, text.contains("\n") ? ScalarStyle.LITERAL : ScalarStyle.PLAIN);
     }
 }

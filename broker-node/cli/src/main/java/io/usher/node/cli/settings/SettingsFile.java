@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads files with settings of a site; several describe it together. Collects everything that is wrong with them. */
 public final class SettingsFile {
@@ -35,6 +36,7 @@ public final class SettingsFile {
     private final Instant now;
     private final ConfigErrors complaints = new ConfigErrors();
     private final ConfigErrors warnings = new ConfigErrors();
+    private final ConfigFile config = new ConfigFile(complaints);
     private final Map<String, DesiredObject> wanted = new LinkedHashMap<>();
     private final Set<SettingsKind> kinds = EnumSet.noneOf(SettingsKind.class);
 
@@ -51,10 +53,10 @@ public final class SettingsFile {
         JsonText.read(file, text, complaints)
                 .map(List::of)
                 .orElseGet(() -> YamlText.documents(file, text, complaints))
-                .forEach(this::document);
+                .forEach(root -> document(file, root));
     }
 
-    private void document(RawValue root) {
+    private void document(String file, RawValue root) {
         if (!(root instanceof RawValue.Entries sections)) {
             complaints.add(root.place(), "expected sections such as pools: and resources:, found " + root.found());
             return;
@@ -63,14 +65,17 @@ public final class SettingsFile {
             Optional<SettingsKind> kind = SettingsKind.of(word);
             if (kind.isPresent()) {
                 section(kind.get(), section);
+            } else if (word.equals(ConfigFile.SECTION)) {
+                config.read(file, section);
             } else {
                 complaints.add(section.place(), unknown("section", word, sections()));
             }
         });
     }
 
-    private static List<String> sections() {
-        return Arrays.stream(SettingsKind.values()).map(SettingsKind::word).toList();
+    static List<String> sections() {
+        Stream<String> kinds = Arrays.stream(SettingsKind.values()).map(SettingsKind::word);
+        return Stream.concat(kinds, Stream.of(ConfigFile.SECTION)).toList();
     }
 
     private static String unknown(String what, String word, List<String> known) {
@@ -85,7 +90,7 @@ public final class SettingsFile {
             return;
         }
         kinds.add(kind);
-        if (kind == SettingsKind.SITE) {
+        if (kind.isSingle()) {
             object(kind, "", section);
         } else if (section instanceof RawValue.Entries entries) {
             entries.entries().forEach((id, settings) -> {
@@ -100,7 +105,7 @@ public final class SettingsFile {
         }
     }
 
-    private static boolean isEmpty(RawValue value) {
+    static boolean isEmpty(RawValue value) {
         return value instanceof RawValue.Scalar scalar && scalar.text().isEmpty();
     }
 
@@ -272,6 +277,10 @@ public final class SettingsFile {
     /** Kinds for which there is a section, even an empty one. */
     Set<SettingsKind> kinds() {
         return kinds;
+    }
+
+    ConfigFile config() {
+        return config;
     }
 
     /** The objects in the order of the files. */

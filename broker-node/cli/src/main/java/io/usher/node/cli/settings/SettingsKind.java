@@ -1,6 +1,7 @@
 package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.NotificationRule;
@@ -27,6 +28,8 @@ public enum SettingsKind {
                     "reconnect-match", "user",
                     "over-user-session-limit", "warn-user-and-refuse",
                     "user-domains", "drop")),
+    /** How the portal presents the site. */
+    BRANDING("", Branding.getDefaultInstance(), Map.of()),
     /** Folders of resources. */
     FOLDERS("folders", Folder.getDefaultInstance(), Map.of("state", "enabled", "default-rule", "allow")),
     /** Pools. */
@@ -102,7 +105,12 @@ public enum SettingsKind {
     /** The resource name of an object, as in pools/office. */
     String nameOf(String id) {
         String prefix = collection + "/";
-        return this == SITE ? word() : prefix + (id.startsWith(prefix) ? id.substring(prefix.length()) : id);
+        return isSingle() ? word() : prefix + (id.startsWith(prefix) ? id.substring(prefix.length()) : id);
+    }
+
+    /** Whether a site has exactly one object of this kind. */
+    boolean isSingle() {
+        return collection.isEmpty();
     }
 
     Message empty() {
@@ -111,6 +119,6 @@ public enum SettingsKind {
 
     /** Whether the API can remove objects of this kind; hosts are there as long as their agents are. */
     boolean canBeDeleted() {
-        return this != SITE && this != HOSTS;
+        return !isSingle() && this != HOSTS;
     }
 }

@@ -3,13 +3,17 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.siteconfig.ServedConfig;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.ChangeSettingsRequest;
+import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Schedule;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsExport;
+import io.usher.proto.v1.SiteServiceGrpc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +36,11 @@ public final class SettingsPlan {
     private static final Set<SettingsKind> REMOVED_FIRST =
             Set.of(SettingsKind.RESOURCES, SettingsKind.SCHEDULES, SettingsKind.NOTIFICATIONS);
 
+    private static final int LEVEL_OF_BRANDING = 4;
+
+    /** From this feature level on, a batch may change the configuration and the branding. */
+    private static final int LEVEL_OF_CONFIG = 5;
+
     private enum Mode {
         /** Objects that the files do not name stay, and are not shown. */
         APPLY,
@@ -43,11 +52,13 @@ public final class SettingsPlan {
 
     private final Mode mode;
     private final Instant now;
+    private final BrokerClient broker;
     private final List<PlannedChange> first = new ArrayList<>();
     private final List<PlannedChange> steps = new ArrayList<>();
     private final List<PlannedChange> last = new ArrayList<>();
 
-    private SettingsPlan(Mode mode, Instant now) {
+    private SettingsPlan(Mode mode, Instant now, BrokerClient broker) {
+        this.broker = broker;
         this.mode = mode;
         this.now = now;
     }
@@ -58,19 +69,39 @@ public final class SettingsPlan {
      * @param prune whether objects are deleted that the files do not name, of the kinds that they have sections for
      */
     static List<PlannedChange> toApply(SettingsFile files, BrokerClient broker, boolean prune, Instant now) {
-        SettingsPlan plan = new SettingsPlan(prune ? Mode.PRUNE : Mode.APPLY, now);
+        SettingsPlan plan = new SettingsPlan(prune ? Mode.PRUNE : Mode.APPLY, now, broker);
         try (BrokerClient trial = broker.asDryRun()) {
-            return plan.of(files.kinds(), broker, new FileDiff(files, trial, now));
+            if (files.config().isPresent()) {
+                plan.first.add(ConfigPlan.toApply(files.config(), trial, prune));
+            }
+            return plan.of(files.kinds(), new FileDiff(files, trial, now));
         }
     }
 
     /** Compares the settings of another site with those of a site. Nothing is deleted. */
     public static List<PlannedChange> toCopy(SettingsExport from, BrokerClient broker, Instant now) {
         ExportDiff export = new ExportDiff(from);
-        return new SettingsPlan(Mode.COPY, now).of(export.kinds(), broker, export);
+        SettingsPlan plan = new SettingsPlan(Mode.COPY, now, broker);
+        if (from.getConfigCount() > 0) {
+            plan.first.addAll(
+                    plan.featureLevel() < LEVEL_OF_CONFIG
+                            ? List.of(needsLevel(ConfigFile.SECTION, LEVEL_OF_CONFIG))
+                            : ConfigPlan.toCopy(from.getConfigList(), ServedConfig.read(broker)));
+        }
+        return plan.of(export.kinds(), export);
     }
 
-    private List<PlannedChange> of(Set<SettingsKind> kinds, BrokerClient broker, DesiredSettings desired) {
+    private int featureLevel() {
+        return broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
+                .getSite()
+                .getFeatureLevel();
+    }
+
+    private static PlannedChange needsLevel(String name, int level) {
+        return nothing(name, Change.CHANGE_LEFT_OUT, "it needs feature level " + level + "; see 'usher site upgrade'");
+    }
+
+    private List<PlannedChange> of(Set<SettingsKind> kinds, DesiredSettings desired) {
         Map<SettingsKind, Map<String, Message>> site = new EnumMap<>(SettingsKind.class);
         kinds.forEach(kind -> site.put(kind, CurrentObjects.of(kind, broker)));
         site.forEach((kind, present) -> add(kind, desired.compare(kind, present), present));
@@ -119,20 +150,25 @@ public final class SettingsPlan {
                 .addAllSettings(diff.settings())
                 .build();
         if (isNew && diff.object() instanceof Host host) {
-            return new PlannedChange(
-                    change,
-                    Optional.empty(),
-                    Optional.of(new PlannedChange.FollowUp(Changes.add(host))),
-                    diff.place(),
-                    diff.lines());
+            return followUp(change, Changes.add(host), diff);
         }
         var request = isNew ? Changes.create(diff.object()) : Changes.update(diff.object(), diff.mask());
+        if (diff.object() instanceof Branding && featureLevel() < LEVEL_OF_CONFIG) {
+            return mode == Mode.COPY && featureLevel() < LEVEL_OF_BRANDING
+                    ? needsLevel(diff.name(), LEVEL_OF_BRANDING)
+                    : followUp(change, Changes.request(request), diff);
+        }
         return new PlannedChange(
                 change,
                 Optional.of(mode == Mode.COPY ? asItIs(request) : request),
                 Optional.empty(),
                 diff.place(),
                 diff.lines());
+    }
+
+    private static PlannedChange followUp(SettingsChange change, Message request, ObjectDiff diff) {
+        return new PlannedChange(
+                change, Optional.empty(), Optional.of(new PlannedChange.FollowUp(request)), diff.place(), diff.lines());
     }
 
     private boolean startsInThePast(Message object) {
@@ -158,7 +194,7 @@ public final class SettingsPlan {
                 Optional.of(Changes.delete(object)));
     }
 
-    private static PlannedChange nothing(String name, Change change, String note) {
+    static PlannedChange nothing(String name, Change change, String note) {
         return new PlannedChange(change(name, change).setNote(note).build(), Optional.empty());
     }
 

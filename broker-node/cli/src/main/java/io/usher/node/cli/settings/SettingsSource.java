@@ -5,6 +5,8 @@ import com.google.api.FieldBehaviorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.siteconfig.ServedConfig;
+import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.Resource;
@@ -25,8 +27,14 @@ public final class SettingsSource {
 
     /** All settings with their etags, one kind after the other: what changes meanwhile is there or not. */
     public static SettingsExport read(BrokerClient broker) {
-        return SettingsExport.newBuilder()
-                .setSite(all(SettingsKind.SITE, Site.class, broker).get(0))
+        SettingsExport.Builder export = SettingsExport.newBuilder()
+                .setSite(all(SettingsKind.SITE, Site.class, broker).get(0));
+        Branding branding =
+                plain(all(SettingsKind.BRANDING, Branding.class, broker).get(0));
+        if (!branding.equals(CurrentObjects.NO_BRANDING)) {
+            export.setBranding(branding);
+        }
+        return export.addAllConfig(ConfigPlan.portable(ServedConfig.readIfSupported(broker)))
                 .addAllFolders(outermostFirst(all(SettingsKind.FOLDERS, Folder.class, broker)))
                 .addAllPools(all(SettingsKind.POOLS, Pool.class, broker))
                 .addAllResources(all(SettingsKind.RESOURCES, Resource.class, broker))
@@ -71,7 +79,10 @@ public final class SettingsSource {
         settings.getRoleGrantsList()
                 .forEach(grant ->
                         portable.addRoleGrants(grant.toBuilder().clearRevision().build()));
-        return portable.build();
+        if (settings.hasBranding()) {
+            portable.setBranding(settings.getBranding());
+        }
+        return portable.addAllConfig(settings.getConfigList()).build();
     }
 
     /** An object without its etag, what the broker counts, and what tells one site from the other. */

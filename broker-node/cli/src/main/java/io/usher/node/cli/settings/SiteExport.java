@@ -30,7 +30,7 @@ final class SiteExport {
                 continue;
             }
             Map<String, Object> settings = settings(kind, object);
-            if (kind == SettingsKind.SITE) {
+            if (kind.isSingle()) {
                 return Optional.<Object>of(settings).filter(map -> !settings.isEmpty());
             }
             // A file makes no hosts with an agent, so one without settings of its own says nothing.

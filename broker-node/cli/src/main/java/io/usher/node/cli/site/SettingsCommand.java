@@ -13,6 +13,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.SettingsChangeTable;
+import io.usher.node.cli.settings.BatchOptions;
 import io.usher.node.cli.settings.ChangeRun;
 import io.usher.node.cli.settings.PlannedChange;
 import io.usher.node.cli.settings.SettingsPlan;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -44,7 +46,8 @@ final class SettingsCommand {
                 "Print the settings of the site as JSON, or as YAML with -o yaml, for 'usher site copy-settings"
                         + " --from-file'.",
                 "They include the settings of the site itself, folders, pools, resources with their rules,"
-                        + " schedules and roles, but no hosts, sessions, bindings, brokers or keys."
+                        + " schedules, roles, branding and configuration, but no hosts, sessions, bindings, brokers,"
+                        + " secrets or keys."
             },
             footer = "  usher site export-settings > head-office.json")
     static final class Export extends ClientCommand {
@@ -66,6 +69,8 @@ final class SettingsCommand {
                 "Objects of the same name are replaced, unless they change meanwhile. The site checks all changes"
                         + " first; if it refuses one, nothing is changed. If the copy still stops half-way, the"
                         + " command shows what was done; run it again for the rest.",
+                "The branding and the configuration are copied too, except secrets and the portal's name and"
+                        + " certificate. Configuration that needs a secret which this site lacks is left out.",
                 "The other site gets the same client certificate; use --from-file if it needs another one."
             },
             footer = {
@@ -96,6 +101,9 @@ final class SettingsCommand {
         @Option(names = "--from-file", paramLabel = "FILE", description = "What 'usher site export-settings' printed.")
         private Optional<Path> file = Optional.empty();
 
+        @Mixin
+        private BatchOptions batch;
+
         @Override
         public OutputFormat defaultFormat() {
             return OutputFormat.TABLE;
@@ -112,7 +120,7 @@ final class SettingsCommand {
             SettingsExport source = file.map(Copy::parse).orElseGet(this::ask);
             List<PlannedChange> plan = SettingsPlan.toCopy(source, broker, now());
             requireNoConflict(plan, printer);
-            ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId());
+            ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), batch.sender(this, broker, printer));
             print(outcome.changes(), printer);
             outcome.remark().ifPresent(this::printNote);
             if (outcome.isTogether()) {

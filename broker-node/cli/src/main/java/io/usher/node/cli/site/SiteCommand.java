@@ -16,6 +16,7 @@ import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.SiteTable;
+import io.usher.node.cli.siteconfig.SiteConfigCommand;
 import io.usher.node.cli.verb.PartialUpdate;
 import io.usher.proto.v1.ClientZone;
 import io.usher.proto.v1.GetSiteRequest;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Option;
         subcommands = {
             SiteCommand.Get.class,
             SiteCommand.Update.class,
+            SiteConfigCommand.class,
             SharedAddressCommands.Set.class,
             SharedAddressCommands.Remove.class,
             SiteUpgradeCommand.class,

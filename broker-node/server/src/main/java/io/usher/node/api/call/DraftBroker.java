@@ -3,6 +3,8 @@ package io.usher.node.api.call;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.Reply;
+import io.usher.core.command.UpdateBranding;
+import io.usher.core.command.UpdateSite;
 import io.usher.core.decide.SettingsDraft;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
@@ -15,6 +17,7 @@ import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.Submission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -41,10 +44,24 @@ public final class DraftBroker implements ReplicatedBroker {
     public CompletionStage<Committed> submit(Submission submission) {
         Reply reply = draft.add(submission.command());
         if (reply instanceof Answer) {
-            commands.add(submission.command());
+            commands.add(forTheLog(submission.command()));
         }
         BrokerView view = draft.view();
         return CompletableFuture.completedFuture(new Committed(view.applied(), view.now(), reply));
+    }
+
+    /**
+     * The site and its branding share an etag. The first change of either guards both, and the second would expect a
+     * position that exists only in the draft.
+     */
+    private Command forTheLog(Command command) {
+        if (command instanceof UpdateBranding update && commands.stream().anyMatch(UpdateSite.class::isInstance)) {
+            return new UpdateBranding(Optional.empty(), update.branding());
+        }
+        if (command instanceof UpdateSite update && commands.stream().anyMatch(UpdateBranding.class::isInstance)) {
+            return new UpdateSite(Optional.empty(), update.displayName(), update.settings());
+        }
+        return command;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.usher.core.model.Identifier;
 import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.config.SizeText;
 import io.usher.node.configstore.Keyring;
 import io.usher.node.factor.FactorKey;
@@ -45,7 +46,7 @@ final class ConfigDraft {
         for (SiteConfigValue change : changes) {
             String key = Identifier.sanitizeText(change.getKey(), 128);
             if (!names.contains(change.getKey())) {
-                checks.violate(key, "is not a key here; see 'usher site config show --all'");
+                checks.violate(key, "is unknown, or of another section; see 'usher site config show --all'");
             } else if (!seen.add(key)) {
                 checks.violate(key, "is given twice");
             } else if (change.getValuesCount() > ConfigEntry.MAX_ITEMS) {
@@ -70,7 +71,11 @@ final class ConfigDraft {
     ConfigValues toTest(ConfigSection section) {
         Map<String, List<String>> clear = new TreeMap<>();
         apply(section, clear);
-        return checks.result(() -> new ConfigValues(clear));
+        ConfigValues values = checks.result(() -> new ConfigValues(clear));
+        if (values.isEmpty()) {
+            throw InvalidFieldsException.of("section", "has no values yet; give some to test");
+        }
+        return values;
     }
 
     private void apply(ConfigSection section, Map<String, List<String>> clear) {
