@@ -9,7 +9,7 @@ async function openDesktop(page, portal) {
   await page.getByLabel("User name").fill("alice");
   await page.getByLabel("Password", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Sign in" }).click();
-  await page.getByRole("link", { name: "desktop", exact: true }).click();
+  await page.getByRole("link", { name: "Desktop", exact: true }).click();
   await page.locator("canvas").waitFor();
   await page.locator("#curtain").waitFor({ state: "hidden" });
 }

@@ -68,6 +68,13 @@ async function tiles(page) {
     assert.deepEqual(await tileNames(page), ["Ledger"]);
     await page.getByRole("searchbox").fill("");
   });
+  await step("a site's first desktop has a name, and shows it once", async () => {
+    await usher("resource", "update", "desktop", "--display-name=");
+    await page.reload();
+    assert.equal(await page.locator(".words:has([href$='=desktop'])").textContent(), "Desktop");
+    await usher("resource", "update", "desktop", "--display-name=Office desktop");
+    await page.reload();
+  });
 }
 
 async function seats(page) {

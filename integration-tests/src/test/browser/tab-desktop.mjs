@@ -13,7 +13,7 @@ const viewport = { width: 1100, height: 700 };
 await withPage(async (page) => {
   const crashes = await watchCrashes(page);
   await signIn(page, portal, user, password);
-  await open(page, "desktop");
+  await open(page, "Desktop");
   await inSession(user, "mkfifo lines; xterm -T Covered -geometry 60x15+200+150 -e cat lines - >/dev/null 2>&1 &");
   await awaitWindow(user, "Covered");
   let picture = await awaitMatch(page, user);
@@ -39,7 +39,7 @@ await withFirefox(async (browser) => {
   const page = await newPage(browser, { ignoreHTTPSErrors: true, viewport });
   page.setDefaultTimeout(120_000);
   await signIn(page, portal, user, password);
-  await open(page, "desktop");
+  await open(page, "Desktop");
   await checkDecoder(page, shell, "fast");
   assert.deepEqual(page.faults, []);
 }, new URL(portal).hostname);

@@ -39,7 +39,7 @@ await withPage(async (page, browser) => {
   await signIn(page, portal, user, password);
   // For the next page. The host itself is not German.
   await page.evaluate(() => localStorage.setItem("language", "de"));
-  const [launch] = await Promise.all([page.waitForResponse("**/api/launch"), open(page, "desktop")]);
+  const [launch] = await Promise.all([page.waitForResponse("**/api/launch"), open(page, "Desktop")]);
   const session = (await launch.json()).session.replace("sessions/", "");
   await inSession(user, "xev -event keyboard -geometry 200x200+150+100 >keys 2>&1 &");
   await awaitWindow(user, "Event Tester");

@@ -1,6 +1,7 @@
 // The tiles of desktops and applications: favourites, those that run, and the others by folder.
 import { element, symbol } from "./dom.js";
 import { language, text } from "./texts.js";
+import { noteOf } from "./tile-note.js";
 
 const collator = new Intl.Collator(language, { numeric: true });
 
@@ -49,7 +50,7 @@ function item(tile, download, showMenu) {
   const link = element("a", { class: "name", href: `desktop.html?${query}` }, name);
   const file = button("download", text("downloadOf", { name: tile.name }), () => download(tile));
   return element("li", { class: tile.running ? "tile running" : "tile" },
-    icon(tile), words(link, text(tile.running ? "running" : tile.kind)), download && !tile.browserOnly ? file : "", menu);
+    icon(tile), words(link, noteOf(tile)), download && !tile.browserOnly ? file : "", menu);
 }
 
 function button(name, label, onClick) {
