@@ -50,7 +50,7 @@ await withBrowser(async (browser) => {
   await alice.getByRole("button", { name: "Grant a role" }).click();
   await alice.getByRole("textbox", { name: "Identity" }).fill("cn:olga");
   await alice.getByRole("button", { name: "Grant", exact: true }).click();
-  await alice.getByRole("button", { name: /^Revoke auditor from .cn:olga/ }).click();
+  await alice.getByRole("button", { name: /^Revoke auditor from .certificate olga/ }).click();
   await alice.getByRole("button", { name: "Revoke", exact: true }).click();
   await alice.getByRole("dialog").waitFor({ state: "hidden" });
   assert.deepEqual(await offered(olga, "operator"), ["Drain", "Enable"]);

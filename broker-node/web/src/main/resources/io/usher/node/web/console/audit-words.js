@@ -1,4 +1,5 @@
 // Says in a sentence what an entry of the audit log is about.
+import { identityName, identityPhrase } from "./names.js";
 import { id, sentence } from "./words.js";
 
 /**
@@ -37,7 +38,7 @@ const SENTENCES = {
   CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${value(entry, "owner")}`,
   CreateJoinToken: (entry) => `created ${token(entry)}`,
   DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${value(entry, "owner")}`,
-  GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${name(entry, "roles/")}`,
+  GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${grantee(entry)}`,
   PromoteBroker: () => "asked for a change of the primary",
   RaiseFeatureLevel: () => "raised the site's feature level",
   RecordLead: (entry) => `broker ${name(entry, "brokers/")} became the primary`,
@@ -45,9 +46,9 @@ const SENTENCES = {
   RequestActions: (entry) =>
     `${ACTIONS[value(entry, "action").split(" ")[0]] ?? "requested an action on"} ${things(entry, "hosts/")}`,
   ResetSecondFactors: (entry) => `reset the second factors of ${name(entry, "users/")}`,
-  RevokeCertificates: (entry) => `revoked the certificates of ${name(entry, "certificates/")}`,
+  RevokeCertificates: (entry) => `revoked the certificates of ${identityName(name(entry, "certificates/"))}`,
   RevokeJoinToken: (entry) => `revoked ${token(entry)}`,
-  RevokeRole: (entry) => `revoked the role ${value(entry, "role").toLowerCase()} from ${name(entry, "roles/")}`,
+  RevokeRole: (entry) => `revoked the role ${value(entry, "role").toLowerCase()} from ${grantee(entry)}`,
   RunScheduleStep: (entry) => `ran a step of ${things(entry, "schedules/")}`,
   SetLogTime: () => "corrected the site's clock",
   SignOutUser: (entry) => `signed out ${name(entry, "users/")}`,
@@ -66,7 +67,7 @@ export function described(entry) {
   // A command also changes other objects than the one that it names, such as the sessions of a removed host.
   const object = entry.changes.map((change) => thing(change.object)).find((text) => text.startsWith(`${noun} `));
   const text = SENTENCES[entry.command]?.(entry) ?? `${VERBS[verb] ?? verb} ${object ?? noun}`;
-  return entry.reverts ? `Undid change ${entry.reverts}: ${text}` : sentence(text).slice(0, -1);
+  return entry.reverts ? `Undid a change: ${text}` : sentence(text).slice(0, -1);
 }
 
 /**
@@ -114,6 +115,11 @@ function name({ changes }, prefix) {
 function value({ changes }, wanted) {
   const change = changes.find(({ field }) => field === wanted);
   return change ? change.after || change.before : "";
+}
+
+/** @param {Entry} entry */
+function grantee(entry) {
+  return identityPhrase(name(entry, "roles/"));
 }
 
 /** @param {Entry} entry */

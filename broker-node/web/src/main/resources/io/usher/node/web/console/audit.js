@@ -4,6 +4,7 @@ import { described, isAboutFields, thing } from "./audit-words.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
 import { withLockoutGuard } from "./lockout.js";
+import { fieldName, identityKind, identityName, valueName } from "./names.js";
 import { pager, selectFilter, textFilter } from "./paging.js";
 import { clock, count } from "./words.js";
 
@@ -12,7 +13,7 @@ const PAGE = 50;
 const FEW_FIELDS = 4;
 
 const COLUMNS = [
-  { head: "Change", cell: (entry) => [bdi(described(entry)), element("small", null, entry.position)] },
+  { head: "Change", cell: (entry) => bdi(described(entry)) },
   { head: "Time", kind: "time", cell: ({ auditTime }) => clock(auditTime) },
   { head: "Changed by", kind: "who", cell: who },
   { head: "Details", cell: details }
@@ -43,7 +44,7 @@ export function show({ entries, nextPageToken, totalSize, revertedPositions, for
 // A change, see dialog.js.
 export function undo(entry) {
   const change = {
-    title: `Undo change ${entry.position}`, verb: "Undo", method: "AuditService/RevertChange", isGrave: true,
+    title: `Undo the change made at ${clock(entry.auditTime)}`, verb: "Undo", method: "AuditService/RevertChange", isGrave: true,
     done: "Change undone.",
     about: `${described(entry)}. Restores the previous settings, removes created objects `
       + "and restores deleted ones.",
@@ -55,7 +56,8 @@ export function undo(entry) {
 
 // Neither the site itself nor a caller without TLS has an identity.
 function who({ identity, command }) {
-  return command === "RedeemJoinToken" ? "a join token" : bdi(identity || "–");
+  return command === "RedeemJoinToken" ? "a join token"
+    : [bdi(identityName(identity) || "–"), element("small", null, identityKind(identity))];
 }
 
 function details(entry) {
@@ -67,7 +69,7 @@ function details(entry) {
   return element("ul", { class: "findings" },
     entry.changes.slice(0, FEW_FIELDS).map(({ object, field, before, after }, index, all) => element("li", null,
       !isOfOne && object !== all[index - 1]?.object && element("div", null, bdi(thing(object))),
-      element("span", { class: "remark" }, field.replace(/^settings\./, ""), ": "),
-      before && [bdi(before), " → "], bdi(after || "none"))),
+      element("span", { class: "remark" }, fieldName(field), ": "),
+      before && [bdi(valueName(field, before)), " → "], bdi(valueName(field, after) || "none"))),
     others > 0 && element("li", { class: "remark" }, `and ${entry.hasMore ? "over " : ""}${count(others)} more`));
 }

@@ -23,13 +23,13 @@ const COLUMNS = [
 ];
 
 const TOKENS = [
-  { head: "Token", cell: (token) => id(token.name) },
   {
     head: "Purpose",
     cell: ({ purpose, user, pool }) => [plain(purpose, "PURPOSE_"), " ", bdi(pool ? `in ${id(pool)}` : user)]
   },
   { head: "Used", kind: "number", cell: ({ useCount, maxUses }) => [count(useCount), maxUses > 0 && ` of ${maxUses}`] },
-  { head: "Expires", cell: (token) => dayAndTime(token.expireTime) }
+  { head: "Expires", cell: (token) => dayAndTime(token.expireTime) },
+  { head: "ID", kind: "wide", cell: (token) => element("small", null, id(token.name)) }
 ];
 
 export async function read() {
@@ -42,7 +42,8 @@ export function show(tokens, { status }) {
     ({ broker, role }) => role === "ROLE_SECONDARY" && offer("Make primary", promote(broker)));
   const revocation = offers("EnrollmentService/RevokeJoinToken", (token) => offer("Revoke", revoke(token)));
   return [
-    heading("Brokers", offer("Add a gateway", addMachine("gateway")), offer("Add a broker", addMachine("broker"))),
+    heading("Brokers",
+      offer("Add a gateway", addMachine("gateway")), offer("Add a broker", addMachine("broker"), "primary")),
     remark(leadership(status)),
     element("div", { class: "card" },
       table("Brokers", [...COLUMNS, promotion], status.brokers, ({ broker }) => broker)),

@@ -1,5 +1,6 @@
 // Explains one decision in words, with every host that was considered.
 import { link } from "./address.js";
+import { thing } from "./audit-words.js";
 import { bar, bdi, element, state, table } from "./dom.js";
 import { clock, count, id, isolated, many, percent, word } from "./words.js";
 
@@ -27,7 +28,7 @@ function findings(decision) {
   return [
     ...refusal(decision),
     ...decision.filters.map(({ owner, ruleId, effect }) =>
-      `${ruleId ? `Rule ${ruleId}` : "The default rule"} of ${owner} ${word("FilterEffect", effect)}.`),
+      `${ruleId ? `Rule ${ruleId}` : "The default rule"} of ${thing(owner)} ${word("FilterEffect", effect)}.`),
     ...decision.limits.map(({ kind, found, limit }) =>
       `Limit reached: ${word("LimitFinding.Kind", kind)}, ${count(found)} of ${count(limit)}.`),
     looked > 0 && `Considered ${many(looked, "host")}: ${counted(decision.counts)}.`,

@@ -55,7 +55,7 @@ export async function read(choice, { status }) {
  */
 export function show(gateways, { status }) {
   return [
-    heading("Gateways", offer("Add a gateway", addMachine("gateway"))),
+    heading("Gateways", offer("Add a gateway", addMachine("gateway"), "primary")),
     remark("Each gateway reports to the brokers every 10 seconds. Gateways of earlier releases are not listed."),
     sharedAddress(status.sharedAddress),
     element("div", { class: "card" }, gateways

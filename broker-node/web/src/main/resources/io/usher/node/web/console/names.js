@@ -6,7 +6,10 @@ const UNITS = new Map([
   ["ou:brokers", "All brokers"], ["ou:users", "All users with a certificate"]
 ]);
 
-const KINDS = new Map([["user", "User"], ["group", "Group"], ["cn", "Certificate"], ["ou", "Certificate unit"]]);
+const KINDS = new Map([
+  ["user", "User"], ["group", "Group"], ["cn", "Certificate"], ["ou", "Certificate unit"],
+  ["credential", "Credential"], ["local", "Local account"]
+]);
 
 /** Fields whose label in the forms is not their name spelled out. */
 const FIELDS = new Map([
@@ -45,6 +48,16 @@ export function identityPhrase(identity) {
  */
 export function fieldName(path) {
   return path.replace(/^settings\./, "").split(".").map((field) => FIELDS.get(field) ?? spelledOut(field)).join(" › ");
+}
+
+/**
+ * "drain until restart" of DRAIN_UNTIL_RESTART. Other fields may hold a user's text, which stays as it is.
+ * @param {string} path
+ * @param {string} value
+ */
+export function valueName(path, value) {
+  const isConstant = /(^|\.)(logonControl|method|state|kind|power|measure|secondFactor|\w*[eE]ffect)$/.test(path);
+  return isConstant && /^[A-Z_]+$/.test(value) ? value.toLowerCase().replaceAll("_", " ") : value;
 }
 
 /** @param {string} field */

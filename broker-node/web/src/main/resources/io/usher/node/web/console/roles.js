@@ -2,21 +2,37 @@
 import { link } from "./address.js";
 import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
-import { actions, bdi, card, element, heading, remark, table } from "./dom.js";
+import { bdi, card, element, heading, remark, table } from "./dom.js";
 import { withLockoutGuard } from "./lockout.js";
+import { identityKind, identityName, identityPhrase } from "./names.js";
 import { isolated, plain } from "./words.js";
 
 /** @typedef {{ identity: string, role: string }} Grant */
 
-// The roles of people. Machines get theirs when they join.
-const ROLES = [
-  ["ROLE_OPERATOR", "operator: sessions and hosts, as for a help desk"],
-  ["ROLE_REPORTER", "reporter: who signed in and used what"],
-  ["ROLE_AUDITOR", "auditor: reads, and changes nothing"],
-  ["ROLE_ADMIN", "admin: everything"]
-];
+/** @type {Record<string, string>} What each role is for. */
+const PURPOSES = {
+  ROLE_OPERATOR: "sessions and hosts, as for a help desk",
+  ROLE_REPORTER: "who signed in and used what",
+  ROLE_AUDITOR: "reads, and changes nothing",
+  ROLE_ADMIN: "everything",
+  ROLE_AGENT: "registers a host and reports its sessions",
+  ROLE_GATEWAY: "connects users to hosts",
+  ROLE_PORTAL: "signs users in"
+};
 
-const ESSENTIAL_ROLES = ["ROLE_ADMIN", "ROLE_AGENT", "ROLE_GATEWAY", "ROLE_PORTAL"];
+// Machines get their roles when they join.
+const MACHINE_ROLES = ["ROLE_AGENT", "ROLE_GATEWAY", "ROLE_PORTAL"];
+const ESSENTIAL_ROLES = ["ROLE_ADMIN", ...MACHINE_ROLES];
+
+const ROLES = Object.entries(PURPOSES).filter(([role]) => !MACHINE_ROLES.includes(role))
+  .map(([role, purpose]) => [role, `${plain(role, "ROLE_")}: ${purpose}`]);
+
+/** @type {import("./report-rows.js").Column<Grant>[]} */
+const COLUMNS = [
+  { head: "Name", kind: "quarter", cell: ({ identity }) => bdi(identityName(identity)) },
+  { head: "Type", kind: "quarter", cell: ({ identity }) => identityKind(identity) || "–" },
+  { head: "Role", cell: ({ role }) => [plain(role, "ROLE_"), element("small", null, PURPOSES[role])] }
+];
 
 /** @param {{ page: string }} choice */
 export function read({ page }) {
@@ -25,18 +41,18 @@ export function read({ page }) {
 
 /** @param {{ grants: Grant[], nextPageToken: string }} listed */
 export function show({ grants, nextPageToken }) {
-  const columns = [
-    { head: "Identity", cell: (/** @type {Grant} */ { identity }) => bdi(identity) },
-    { head: "Role", cell: (/** @type {Grant} */ { role }) => plain(role, "ROLE_") },
-    offers("RoleService/RevokeRole", (/** @type {Grant} */ grant) => offer("Revoke", revokeRole(grant)))
-  ];
+  const buttons = offers("RoleService/RevokeRole", (/** @type {Grant} */ grant) => offer("Revoke", revokeRole(grant)));
+  /** @type {(title: string, rows: Grant[], about?: string) => unknown} */
+  const list = (title, rows, about) => rows.length > 0 && card(title, about && remark(about),
+    table(title, [...COLUMNS, buttons], rows, (/** @type {Grant} */ { identity, role }) => role + identity));
   return [
-    heading("Roles", offer("Grant a role", grantRole())),
-    card("Grants",
-      grants.length > 0
-        ? table("Grants", columns, grants, (/** @type {Grant} */ { identity, role }) => role + identity)
-        : remark("No roles have been granted."),
-      actions(nextPageToken && element("a", { href: link({ view: "roles", page: nextPageToken }) }, "Next page")))
+    heading("Roles", offer("Grant a role", grantRole(), "primary")),
+    grants.length === 0 && element("div", { class: "card" }, remark("No roles have been granted.")),
+    list("People and programs", grants.filter(({ role }) => !MACHINE_ROLES.includes(role))),
+    list("Machines", grants.filter(({ role }) => MACHINE_ROLES.includes(role)),
+      "Hosts, gateways and portals need these roles to work."),
+    nextPageToken
+      && element("p", null, element("a", { href: link({ view: "roles", page: nextPageToken }) }, "Next page"))
   ];
 }
 
@@ -56,8 +72,8 @@ export function grantRole() {
 /** @param {Grant} grant */
 export function revokeRole({ identity, role }) {
   const change = {
-    title: `Revoke ${plain(role, "ROLE_")} from ${isolated(identity)}`, verb: "Revoke", isGrave: true,
-    method: "RoleService/RevokeRole",
+    title: `Revoke ${plain(role, "ROLE_")} from ${isolated(identityPhrase(identity))}`, verb: "Revoke",
+    method: "RoleService/RevokeRole", isGrave: true,
     request: () => ({ identity, role }),
     command: () => ["role", "revoke", plain(role, "ROLE_"), identity, "--yes"]
   };

@@ -25,7 +25,7 @@ const COLUMNS = [
   { head: "State", cell: condition },
   { head: "Host", cell: ({ host }) => element("a", { href: link({ find: host }) }, id(host)) },
   { head: "Client", kind: "wide", cell: ({ clientName, clientAddress }) => bdi(clientName || clientAddress || "–") },
-  { head: "Session", kind: "wide", cell: ({ name }) => element("a", { href: link({ find: id(name) }) }, id(name)) }
+  { head: "Session", kind: "wide", cell: ({ name }) => element("a", { href: link({ find: id(name) }) }, "Details") }
 ];
 
 /**
