@@ -48,6 +48,13 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
+    <!-- Draws the console's charts. StaticFiles serves it from this jar. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>${uplot.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Annotations that Vert.x carries; javac warns without them. -->
     <dependency>
       <groupId>io.vertx</groupId>

@@ -1,6 +1,6 @@
 // Menus, the sidebar and the feedback after a click: part of console.mjs.
 import assert from "node:assert/strict";
-import { confirm, row, visit } from "./console-steps.mjs";
+import { assertAccessible, confirm, row, visit } from "./console-steps.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement.ariaLabel);
 const refresh = (page) => page.evaluate(() => dispatchEvent(new Event("changed")));
@@ -13,6 +13,7 @@ export async function aMenuWorksByKeyboardAndOutlastsARefresh(page, site) {
   assert.equal(await focused(page), "Restart h-2");
   const colours = await page.getByRole("menuitem").evaluateAll((all) => all.map((one) => getComputedStyle(one).color));
   assert.notEqual(colours.at(-1), colours[0], "a destructive action looks different");
+  await assertAccessible(page, "a menu");
 
   // A lost host comes first, and would move the rows.
   const box = await page.getByRole("menu").boundingBox();

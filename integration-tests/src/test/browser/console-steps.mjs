@@ -1,5 +1,6 @@
 // Steps that the stories of the console share.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 
 export const dialog = (page) => page.getByRole("dialog");
 export const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
@@ -36,7 +37,7 @@ export async function confirm(page, verb) {
   await dialog(page).waitFor({ state: "hidden" });
 }
 
-// Takes a picture in each of three widths, and leaves the window wide.
+// Takes a picture in each of three widths, leaves the window wide, and runs axe-core.
 export async function fitsEverywhere(page, name) {
   for (const [width, colorScheme] of [[360, "light"], [768, "dark"], [1280, "light"]]) {
     await page.setViewportSize({ width, height: 800 });
@@ -44,4 +45,19 @@ export async function fitsEverywhere(page, name) {
     assert.ok(await page.evaluate(() => document.body.scrollWidth <= innerWidth), `${name} in ${width}`);
     await page.screenshot({ path: `target/pictures/console-${name}-${width}.png` });
   }
+  await assertAccessible(page, name);
+}
+
+// Checks the first rows of each table, since a hundred take seconds.
+export async function assertAccessible(page, name) {
+  if (!await page.evaluate(() => "axe" in window)) {
+    await page.evaluate(await readFile(new URL("node_modules/axe-core/axe.min.js", import.meta.url), "utf8"));
+  }
+  const violations = await page.evaluate(async () => {
+    // An open dialog makes the rest inert.
+    const context = document.querySelector("dialog[open]") ?? { exclude: ["tbody tr:nth-child(n + 4)"] };
+    const result = await window.axe.run(context, { resultTypes: ["violations"], preload: false });
+    return result.violations.map(({ id, nodes: [first] }) => `${id}: ${first.html} ${first.failureSummary}`);
+  });
+  assert.deepEqual(violations, [], `axe-core on ${name}: ${violations.join("\n")}`);
 }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { newPage, withBrowser } from "./browser.mjs";
+import { chartsShowSitePoolAndHost, grantsAndChangesHaveNames, highLoadStandsOut } from "./console-figure-steps.mjs";
 import {
   aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
 } from "./console-frame-steps.mjs";
@@ -16,12 +17,6 @@ const address = process.argv[2];
 const site = new Site(address);
 
 const button = (page, name) => page.getByRole("button", { name });
-
-// Without the notice of the last change, which would cover a part of the page.
-async function takePicture(page, name) {
-  await page.locator("#done").evaluate((notice) => notice.replaceChildren());
-  await page.screenshot({ path: `target/pictures/console-${name}.png` });
-}
 
 async function search(page, text) {
   await page.getByRole("searchbox", { name: "User, host" }).fill(text);
@@ -93,7 +88,6 @@ async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await search(page, "zoe");
   await page.getByText(/^No session: a filtering rule denies access to the user/).waitFor();
   await page.getByText("denied: no rule of resources/desktop allows it").waitFor();
-  await takePicture(page, "user");
 
   await visit(page, "Audit log");
   await row(page, "Created pool office").waitFor();
@@ -143,7 +137,6 @@ async function aHostIsDrainedByKeyboardAmongMany(page) {
 
   await button(page, `Drain host ${id}`).press("Enter");
   await dialog(page).getByText("1 user has a session there.").waitFor();
-  await dialog(page).screenshot({ path: "target/pictures/console-dialog.png" });
   await page.keyboard.press("Enter");
   await row(page, id).getByText("draining").waitFor();
   assert.equal(await page.evaluate(() => document.activeElement.ariaLabel), `Enable host ${id}`, "the focus is back");
@@ -189,6 +182,7 @@ async function theReportsTellWhoUsedTheSite(page) {
     { user: "=1+1", resource: "resources/nothing", clientAddress: "203.0.113.9" });
   await visit(page, "Reports");
   await page.getByRole("table", { name: "Totals by day" }).waitFor();
+  await page.getByRole("img", { name: /^Users: peak [1-9]/ }).locator("canvas").waitFor();
   await page.getByLabel("Report").selectOption("Totals by user");
   await row(page, "bob").waitFor();
   await page.getByLabel("Report").selectOption("All events");
@@ -257,7 +251,7 @@ async function aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched(page) {
     { json: { events: recorded.filter(({ kind }) => route.request().postDataJSON().filter.kinds.includes(kind)) } }));
   await search(page, "nina");
   await page.getByText(/^The latest sign-in failed .+: password expired\.$/).waitFor();
-  await page.getByText("user:olga asked to watch: declined").waitFor();
+  await page.getByText("olga asked to watch: declined", { exact: true }).waitFor();
   assert.equal(await page.getByText("matches this exact name").count(), 0);
   await page.unrouteAll({ behavior: "wait" });
 }
@@ -329,6 +323,7 @@ await withBrowser(async (browser) => {
   for (const story of [
     aNewSitePublishesItsFirstDesktop, theHelpDeskHelpsAUserWithAHostileName, theHelpDeskSeesWhyAUserHasNoDesktop,
     aMenuWorksByKeyboardAndOutlastsARefresh, thePreviousPageCannotBeClickedWhileTheNextLoads, aPhoneCollapsesTheSidebar,
+    chartsShowSitePoolAndHost, highLoadStandsOut, grantsAndChangesHaveNames,
     aHostIsDrainedByKeyboardAmongMany, maintenanceIsPlannedAndWatched, theOverviewTellsHowFullTheSiteWas,
     theReportsTellWhoUsedTheSite, aGroupThatLetAUserInIsNotShownAsADenial, theOverviewLeadsWithProblemsAndUsers,
     aPersonsPageTellsOfAnExpiredPasswordAndOfWhoWatched, everyPageFitsOnAPhone, longListsComeAPageAtATime,

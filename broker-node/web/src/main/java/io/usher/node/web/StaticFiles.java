@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -43,6 +44,10 @@ public final class StaticFiles {
     private static final int CHUNK_BYTES = 32 << 10;
 
     private final String folder;
+
+    /** The files of libraries: where the class path has each, by the path under which it is served. */
+    private final Map<String, String> libraries;
+
     private final Supplier<String> version = Suppliers.memoize(this::hashOfRelease);
     private final Map<String, Content> contents = new ConcurrentHashMap<>();
 
@@ -60,12 +65,36 @@ public final class StaticFiles {
      * @param folder in the class path; begins with a slash and ends without one
      */
     public StaticFiles(String folder) {
+        this(folder, Map.of());
+    }
+
+    private StaticFiles(String folder, Map<String, String> libraries) {
         this.folder = folder;
+        this.libraries = libraries;
     }
 
     /** Returns the files of the administrators' console, whose scripts make calls like any other client. */
     public static StaticFiles console() {
-        return new StaticFiles("/io/usher/node/web/console");
+        String uplot = webJar("uplot");
+        return new StaticFiles(
+                "/io/usher/node/web/console",
+                Map.of(
+                        "/uplot/uplot.js", uplot + "/dist/uPlot.esm.js",
+                        "/uplot/uplot.css", uplot + "/dist/uPlot.min.css",
+                        "/uplot/license.txt", uplot + "/LICENSE"));
+    }
+
+    /** Returns the folder of an npm package's WebJar, which is named after the version that the build chose. */
+    private static String webJar(String name) {
+        URL file =
+                Resources.getResource(StaticFiles.class, "/META-INF/maven/org.webjars.npm/" + name + "/pom.properties");
+        try (InputStream in = file.openStream()) {
+            Properties properties = new Properties();
+            properties.load(in);
+            return "/META-INF/resources/webjars/" + name + "/" + properties.getProperty("version");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
     }
 
     /**
@@ -82,7 +111,9 @@ public final class StaticFiles {
             // Not by way of the worker threads, which may all wait for a directory that is down.
             return Future.succeededFuture(Optional.of(known));
         }
-        URL file = PATH.matcher(path).matches() ? StaticFiles.class.getResource(folder + path) : null;
+        URL file = PATH.matcher(path).matches()
+                ? StaticFiles.class.getResource(libraries.getOrDefault(path, folder + path))
+                : null;
         if (file == null) {
             return Future.succeededFuture(Optional.empty());
         }

@@ -37,6 +37,13 @@ class ConsoleTest {
     }
 
     @Test
+    void servesTheChartLibraryWithItsLicense() {
+        assertThat(at("/uplot/uplot.js").orElseThrow().plain().toString()).contains("uPlot as default");
+        assertThat(at("/uplot/uplot.css")).isPresent();
+        assertThat(at("/uplot/license.txt").orElseThrow().plain().toString()).contains("MIT License");
+    }
+
+    @Test
     void beginsWithThePage() {
         assertThat(at("/")).hasValueSatisfying(page -> assertThat(page.type()).startsWith("text/html"));
     }

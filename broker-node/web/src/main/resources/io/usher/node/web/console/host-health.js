@@ -1,6 +1,7 @@
 // Whether logons work on a host, and how long they take.
 import { now } from "./api.js";
 import { bdi, element, state } from "./dom.js";
+import { isOverloaded } from "./host-load.js";
 import { clock, span, word } from "./words.js";
 
 /** @typedef {{ cause: string, detail: string, remedy: string }} Problem */
@@ -11,15 +12,17 @@ import { clock, span, word } from "./words.js";
 
 /**
  * The state of a running host for a table; its logon control is shown beside it unless that is the default.
- * @param {Host & { logonControl: string }} host
+ * @param {Host & import("./host-load.js").Host & { logonControl: string }} host
  */
-export function runningState({ health, logonControl }) {
+export function runningState(host) {
+  const { health, logonControl } = host;
   const isEnabled = logonControl === "LOGON_CONTROL_ENABLED";
   const control = state(isEnabled ? "good" : "notice", word("LogonControl", logonControl));
   if (health.state === "STATE_UNHEALTHY") {
     return [state("bad", `unhealthy: ${word("HealthProblem.Cause", health.problems[0].cause)}`), !isEnabled && control];
   }
-  return health.state === "STATE_RECOVERING" ? [state("warning", "recovering"), !isEnabled && control] : [control];
+  const warning = health.state === "STATE_RECOVERING" ? "recovering" : isOverloaded(host) && "high load";
+  return warning ? [state("warning", warning), !isEnabled && control] : [control];
 }
 
 /** @param {Host} host */

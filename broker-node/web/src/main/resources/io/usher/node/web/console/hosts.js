@@ -3,18 +3,17 @@ import { link } from "./address.js";
 import { ask, now } from "./api.js";
 import { message } from "./assist.js";
 import { offer, offers } from "./dialog.js";
-import { bar, element, heading, remark, state, table } from "./dom.js";
+import { element, heading, remark, state, table } from "./dom.js";
+import { historyCard, readHistory } from "./history.js";
 import { hostButtons } from "./host-actions.js";
-import { isEstimated } from "./host-facts.js";
 import { logonTime, runningState } from "./host-health.js";
+import { cpu, memory, seats } from "./host-load.js";
 import { addMachine } from "./join.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
 import { isNotOn, powerState } from "./power.js";
 import { readUsage, usageCard } from "./usage.js";
-import { count, id, many, percent, span, word } from "./words.js";
-
-export { hostButtons };
+import { id, many, span, word } from "./words.js";
 
 const ORDERS = new Map([
   ["trouble", "State"], ["name", "Name"], ["sessions", "Sessions"], ["cpu", "CPU"], ["memory", "Memory"]
@@ -30,10 +29,7 @@ const COLUMNS = [
   { head: "Host", order: "name", cell: (host) => element("a", { href: link({ find: host.name }) }, id(host.name)) },
   { head: "Pool", cell: (host) => element("a", { href: link({ pool: id(host.pool) }) }, id(host.pool)) },
   { head: "State", order: "trouble", cell: condition },
-  {
-    head: "Sessions", order: "sessions", kind: "level",
-    cell: (host) => [bar(share(host)), `${count(host.sessionCount)} of ${count(host.seatCount)}`]
-  },
+  { head: "Sessions", order: "sessions", kind: "level", cell: seats },
   { head: "CPU", order: "cpu", kind: "number", cell: cpu },
   { head: "Memory", order: "memory", kind: "number", cell: memory },
   { head: "Logon time", kind: "number", cell: logonTime }
@@ -44,10 +40,11 @@ export async function read(choice, site, before) {
     pageSize: PAGE, pageToken: choice.page, pool: choice.pool && `pools/${choice.pool}`, ...ONLY.get(choice.only),
     idContains: choice.named.trim(), order: `ORDER_${orderOf(choice).toUpperCase()}`, lowestFirst: choice.lowest !== ""
   });
-  return { listed, usage: choice.pool && await readUsage(`pools/${choice.pool}`, before?.usage) };
+  const usage = choice.pool && await readUsage(`pools/${choice.pool}`, before?.usage);
+  return { listed, usage, history: choice.pool && await readHistory(`pools/${choice.pool}`, before?.history) };
 }
 
-export function show({ listed, usage }, { pools }, choice) {
+export function show({ listed, usage, history }, { pools }, choice) {
   const pool = pools.find(({ name }) => id(name) === choice.pool);
   const columns = COLUMNS.filter(({ head }) => head !== "Pool" || !choice.pool)
     .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
@@ -55,15 +52,16 @@ export function show({ listed, usage }, { pools }, choice) {
   return [
     heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
       pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
-      pool && element("a", { href: link({ view: "pools" }) }, "Settings"),
-      offer("Add a host", addMachine("host", pool ? [pool] : pools))),
+      pool && element("a", { class: "button", href: link({ view: "pools" }) }, "Settings"),
+      offer("Add a host", addMachine("host", pool ? [pool] : pools), "primary")),
     pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
-    usage && usageCard(usage),
+    history && historyCard(history),
     element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },
       filters(choice, pools),
       pager("host", { shown: listed.hosts.length, next: listed.nextPageToken, total: listed.totalSize }, choice),
       listed.hosts.length > 0 && table("Hosts", [...columns, buttons], listed.hosts, (host) => host.name),
-      listed.totalSize === 0 && !choice.named && !choice.only && remark("Hosts appear here after they join."))
+      listed.totalSize === 0 && !choice.named && !choice.only && remark("Hosts appear here after they join.")),
+    usage && usageCard(usage)
   ];
 }
 
@@ -116,19 +114,6 @@ function condition(host) {
   ].filter(Boolean);
 }
 
-function cpu(host) {
-  return isUp(host) && !isEstimated(host) ? percent(host.load.cpuPermille / 1000) : "–";
-}
-
-function memory({ state, load }) {
-  const isKnown = state === "STATE_UP" && load.memoryTotalBytes > 0;
-  return isKnown ? percent(load.memoryUsedBytes / load.memoryTotalBytes) : "–";
-}
-
 function isUp(host) {
   return host.state === "STATE_UP";
-}
-
-function share(host) {
-  return host.seatCount === 0 ? 0 : host.sessionCount / host.seatCount;
 }

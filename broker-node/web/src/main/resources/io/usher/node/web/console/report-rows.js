@@ -1,6 +1,7 @@
 // The columns of the reports, on the page and in CSV.
 import { link } from "./address.js";
-import { bdi, burden, element, state } from "./dom.js";
+import { bar, bdi, burden, element, state } from "./dom.js";
+import { identityName } from "./names.js";
 import { clock, count, id, plain } from "./words.js";
 
 /**
@@ -37,7 +38,7 @@ function what({ kind }) {
 function why({ kind, detail, clientName, count: times }) {
   if (kind === "KIND_SHADOW") {
     const [mode, answer] = detail.split("-");
-    return [bdi(clientName || "somebody"), ` asked to ${mode === "view" ? "watch" : mode}: ${answer}`];
+    return [bdi(identityName(clientName) || "The help desk"), ` asked to ${mode === "view" ? "watch" : mode}: ${answer}`];
   }
   return [spoken(detail) || "–", times > 1 && ` (${count(times)}×)`];
 }
@@ -55,9 +56,11 @@ export const EVENT_COLUMNS = [
 
 /**
  * @param {string} by day, user, resource or host
+ * @param {Total[]} totals
  * @returns {Column<Total>[]}
  */
-export function totalColumns(by) {
+export function totalColumns(by, totals) {
+  const longest = Math.max(3600, ...totals.map(({ connected }) => connected));
   /** @type {(head: string, cell: (total: Total) => unknown) => Column<Total>} */
   const number = (head, cell) => ({ head, kind: "number", cell });
   const signIns = [
@@ -70,8 +73,10 @@ export function totalColumns(by) {
     number("Launches", ({ launches }) => count(launches)),
     number("Refused", ({ refusedLaunches }) => burden(refusedLaunches)),
     number("Connections", ({ connections }) => count(connections)),
-    number("Hours", ({ connected }) => (connected / 3600).toFixed(1)),
-    { head: "Last", kind: "time", cell: ({ lastTime }) => clock(lastTime) }
+    {
+      head: "Hours", kind: "level", cell: ({ connected }) => [bar(connected / longest), (connected / 3600).toFixed(1)]
+    },
+    { head: "Last", kind: "time wide", cell: ({ lastTime }) => clock(lastTime) }
   ];
 }
 

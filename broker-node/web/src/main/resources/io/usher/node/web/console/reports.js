@@ -5,6 +5,7 @@ import { saveCsv } from "./csv.js";
 import { announce } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
+import { dailyCharts } from "./report-charts.js";
 import { EVENT_COLUMNS, eventsAsCsv, totalColumns, totalsAsCsv } from "./report-rows.js";
 import { count, dayAndTime } from "./words.js";
 
@@ -60,12 +61,20 @@ function reportOf({ only }) {
   return offered().find(([key]) => key === only)?.[1] ?? REPORTS[""];
 }
 
+/**
+ * The local midnights of the selected period.
+ * @param {Choice} choice
+ */
+function daysOf(choice) {
+  const length = Number(PERIODS.find(([key]) => key === choice.days)?.[0] || 7);
+  const today = new Date(now());
+  return Array.from({ length }, (unused, index) =>
+    new Date(today.getFullYear(), today.getMonth(), today.getDate() - length + 1 + index));
+}
+
 /** @param {Choice} choice */
 function filterOf(choice) {
-  const days = Number(PERIODS.find(([key]) => key === choice.days)?.[0] || 7);
-  const start = new Date(now());
-  start.setHours(0, 0, 0, 0);
-  start.setDate(start.getDate() - days + 1);
+  const [start] = daysOf(choice);
   const user = seesNames() ? choice.named.trim() : "";
   return { startTime: start.toISOString(), kinds: reportOf(choice).kinds, user };
 }
@@ -136,9 +145,10 @@ export function show({ rows, next, omissions }, site, choice) {
     element("div", { class: "card" },
       filters(choice),
       notes(omissions),
+      by === "day" && rows.length > 0 && dailyCharts(rows, daysOf(choice)),
       pager(by ?? "event", { shown: rows.length, next }, choice),
-      rows.length === 0 ? remark(nothing(choice, next)) : table(
-        label, by ? totalColumns(by) : EVENT_COLUMNS, rows, (/** @type {any} */ row) => row.position ?? `/${row.key}`))
+      rows.length === 0 ? remark(nothing(choice, next)) : table(label,
+        by ? totalColumns(by, rows) : EVENT_COLUMNS, rows, (/** @type {any} */ row) => row.position ?? `/${row.key}`))
   ];
 }
 

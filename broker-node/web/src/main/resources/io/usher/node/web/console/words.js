@@ -236,6 +236,10 @@ export function clock(milliseconds) {
     : `${moment.toLocaleDateString("en-GB", { weekday: "short", day: "numeric", month: "short" })}, ${time}`;
 }
 
+export function day(milliseconds) {
+  return new Date(milliseconds).toLocaleDateString("en-GB", { day: "numeric", month: "short" });
+}
+
 // A day with the hour and minute, in the local time zone.
 export function dayAndTime(milliseconds) {
   return new Date(milliseconds).toLocaleString("en-GB",
