@@ -18,7 +18,7 @@ class SoundStories {
 
     @Test
     void aDesktopPlaysATone() throws IOException {
-        playIn("desktop");
+        playIn("Desktop");
     }
 
     @Test

@@ -122,7 +122,11 @@ final class Catalog {
     }
 
     static String name(UserResource resource) {
-        return resource.getDisplayName().isEmpty() ? id(resource) : resource.getDisplayName();
+        if (!resource.getDisplayName().isEmpty()) {
+            return resource.getDisplayName();
+        }
+        // The first resource of a new site has this id, and no display name.
+        return id(resource).equals("desktop") ? "Desktop" : id(resource);
     }
 
     static String kind(UserResource resource) {

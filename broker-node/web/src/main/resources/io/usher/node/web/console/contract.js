@@ -24,6 +24,7 @@ export const CALLS = {
     "pageSize", "pageToken", "consistency", "pool", "state", "idContains", "closedOnly", "order", "lowestFirst",
     "powerState",
   ],
+  "LoadHistoryService/GetLoadHistory": ["name", "consistency"],
   "NotificationService/ListNotificationRules": ["pageSize", "pageToken", "consistency"],
   "NotificationService/ListNotifications": ["pageSize", "pageToken", "consistency"],
   "PoolService/ListPoolUsage": ["pool", "consistency"],
@@ -130,6 +131,10 @@ export const MESSAGES = {
     "siteId": "text", "revision": "number", "time": "time", "pools": "number", "hosts": "number", "resources": "number",
     "sessions": "number", "bytes": "number", "digest": "text",
   },
+  "BackupStatus": {
+    "scheduled": "flag", "running": "flag", "count": "number", "latestTime": "time", "latestFile": "text",
+    "latestBytes": "number", "overdue": "flag", "error": "text", "includesKeys": "flag", "omittedFiles": "text[]",
+  },
   "Binding": {"name": "text", "host": "text", "pool": "text", "user": "text", "device": "text", "usedTime": "time"},
   "Branding": {
     "name": "text", "title": "text", "logo": "text", "color": "text", "signInNotice": "text", "helpDesk": "text",
@@ -146,7 +151,7 @@ export const MESSAGES = {
     "commitIndex": "number", "appliedIndex": "number", "lag": "number", "lastContact": "span", "uptime": "span",
     "version": "text", "diskFreeBytes": "number", "diskUsedBytes": "number", "snapshotIndex": "number", "error": "text",
     "warnings": "text[]", "group": "text", "highestFeatureLevel": "number", "powerDrivers": "text[]",
-    "clockTime": "time", "logTime": "time",
+    "clockTime": "time", "logTime": "time", "backups": "BackupStatus",
   },
   "CallerIdentity": {"identity": "text", "names": "text[]", "roles": "text[]", "subject": "text", "address": "text"},
   "CancelQueueEntryResponse": {"header": "ResponseHeader"},
@@ -209,8 +214,10 @@ export const MESSAGES = {
   "Gateway": {
     "name": "text", "state": "text", "stateTime": "time", "version": "text", "portalAddress": "text",
     "rdpAddresses": "text[]", "certificates": "GatewayCertificate[]", "virtualIp": "VirtualIpStatus",
+    "sections": "GatewaySectionStatus[]",
   },
   "GatewayCertificate": {"kind": "text", "startTime": "time", "expireTime": "time", "expiring": "flag"},
+  "GatewaySectionStatus": {"section": "text", "overridden": "flag", "problem": "text"},
   "GetApplicationIconResponse": {"header": "ResponseHeader", "icon": "text"},
   "GetBrandingResponse": {"header": "ResponseHeader", "branding": "Branding"},
   "GetCallerResponse": {"header": "ResponseHeader", "caller": "CallerIdentity"},
@@ -220,6 +227,7 @@ export const MESSAGES = {
     "sharedAddress": "SharedAddress",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "GetLoadHistoryResponse": {"header": "ResponseHeader", "step": "span", "intervals": "LoadInterval[]"},
   "GetSecuritySettingsResponse": {"header": "ResponseHeader", "securitySettings": "SecuritySettings"},
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
@@ -297,6 +305,10 @@ export const MESSAGES = {
     "cpuPermille": "number", "memoryUsedBytes": "number", "memoryTotalBytes": "number",
     "customCounters": "CounterReading[]", "startingMilliseats": "number", "processors": "number", "draining": "flag",
     "logins": "number",
+  },
+  "LoadInterval": {
+    "startTime": "time", "sessions": "number", "loadKnown": "flag", "cpuPermille": "number", "memoryPermille": "number",
+    "logonDuration": "span",
   },
   "Notification": {
     "name": "text", "rule": "text", "change": "text", "incident": "text", "eventTime": "time", "measure": "text",

@@ -3,6 +3,7 @@ import { link } from "./address.js";
 import { ask } from "./api.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
+import { historyCard, readHistory } from "./history.js";
 import { hostHeading } from "./host-page.js";
 import { failedLaunchesCard } from "./launches.js";
 import { lookUp } from "./look-up.js";
@@ -37,13 +38,14 @@ export async function read(choice, site, before) {
     found.isUser ? readFailedHosts(found) : []
   ]);
   const actions = asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [];
-  return { ...found, prospects, attempts, similar, failedHosts, actions };
+  const history = found.host && await readHistory(found.host.name, before?.history);
+  return { ...found, history, prospects, attempts, similar, failedHosts, actions };
 }
 
 export function show(found, { pools }, choice) {
   const { host, sessions, decision, actions } = found;
   return [
-    host ? hostHeading(host, pools) : heading(bdi(found.sought)),
+    host ? [hostHeading(host, pools), historyCard(found.history)] : heading(bdi(found.sought)),
     !host && element("p", null, signInProblem(found.attempts), summary(found)),
     found.failedHosts.map(powerFailure),
     found.similar && similarCard(found.similar),
