@@ -242,7 +242,7 @@ class CommandCompletenessTest {
         send("notification set lost --when lost-hosts", SetNotificationRule.class);
         send("notification delete lost --yes", DeleteNotificationRule.class);
         send("site set-address --load-balancer desk.example.net", SetSharedAddress.class);
-        send("site config set windows.domain=CORP", UpdateSiteConfig.class);
+        send("site config set windows.domain=CORP --skip-test", UpdateSiteConfig.class);
         send("gateway remove gw1 --yes", RemoveGateway.class);
         sendForCertificates(folder);
         send("console --url https://portal", CreateSignIn.class);

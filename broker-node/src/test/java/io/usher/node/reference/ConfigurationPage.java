@@ -15,7 +15,8 @@ final class ConfigurationPage {
     private static final String INTRODUCTION = """
             Every configuration key of the [broker](#broker), the [agent](#agent) and the [gateway](#gateway). They
             apply to one process on one machine. Pools, resources and other settings of the whole site are changed with
-            [commands](commands.md) or [settings files](../settings-files.md).
+            [commands](commands.md) or [settings files](../settings-files.md). Sign-in, mail and more can be set
+            once for all machines, in the [site's configuration](../site-configuration.md).
 
             Set a key in the YAML file, as an environment variable or as a flag. A flag overrides the variable, and the
             variable overrides the file. A dot in a key stands for nesting, so `log.level` is:

@@ -36,6 +36,11 @@ class ReferenceTest {
     }
 
     @Test
+    void siteConfigurationIsCurrent() throws IOException {
+        assertCurrent("site-configuration.md", new SiteConfigurationPage().generate());
+    }
+
+    @Test
     void apiIsCurrent() throws IOException {
         assertCurrent("api.md", new ApiPage(new ProtoComments()).generate());
     }

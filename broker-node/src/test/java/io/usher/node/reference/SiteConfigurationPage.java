@@ -1,0 +1,49 @@
+package io.usher.node.reference;
+
+import static io.usher.node.reference.Markdown.code;
+import static io.usher.node.reference.Markdown.codes;
+import static io.usher.node.reference.Markdown.text;
+
+import io.usher.node.siteconfig.ConfigSection;
+import io.usher.node.siteconfig.section.SiteSections;
+import io.usher.proto.v1.SiteConfigSetting;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Generates {@code site-configuration.md} from the catalog. */
+final class SiteConfigurationPage {
+    private final Markdown page = new Markdown("Site configuration reference");
+
+    String generate() {
+        page.block("Every key of `usher site config`. [Configure the site](../site-configuration.md) shows its use.");
+        for (ConfigSection section : SiteSections.CATALOG.sections()) {
+            String readers = section.readers().stream()
+                    .sorted()
+                    .map(reader -> reader.name().toLowerCase(Locale.ROOT))
+                    .collect(Collectors.joining(" and "));
+            page.heading(2, section.title())
+                    .block(text(section.help()) + "\nSection " + code(section.id()) + ", read by " + readers + ".")
+                    .table(
+                            List.of("Key", "Default", "Description"),
+                            section.keys().stream()
+                                    .map(key -> row(key.description()))
+                                    .toList());
+        }
+        return page.toString();
+    }
+
+    private static List<String> row(SiteConfigSetting key) {
+        StringBuilder description = new StringBuilder(text(key.getHelp()));
+        if (key.getDefaultValuesCount() == 0 && key.getExampleValuesCount() > 0) {
+            description.append(" Example: " + code(String.join(",", key.getExampleValuesList())) + ".");
+        }
+        if (key.getSecret()) {
+            description.append(" **Secret.**");
+        }
+        if (key.getBoundKeysCount() > 0) {
+            description.append(" Give it again with a change of " + codes(key.getBoundKeysList()) + ".");
+        }
+        return List.of(code(key.getKey()), codes(key.getDefaultValuesList()), description.toString());
+    }
+}
