@@ -164,6 +164,17 @@ class ConfigFilesTest {
                 .isEqualTo("pools/branding\npools/config\n");
     }
 
+    @Test
+    void aRestoreWithoutKeysNamesTheSecretsThatItCannotDecrypt() throws IOException {
+        done(apply(site, SETTINGS));
+        String backup = folder.resolve("site.backup").toString();
+        done(usher(site, "backup", "save", backup));
+
+        Run run = usher(site, "backup", "restore", backup, "--broker-id=b1", "--storage-directory=" + folder + "/new");
+
+        assertThat(run.err()).contains("the key that decrypts sign-in.directory.password is not restored");
+    }
+
     private void assertUntouched() {
         assertThat(site.view().config()).isEqualTo(SiteConfig.NONE);
         assertThat(site.view().branding()).isEqualTo(Branding.NONE);

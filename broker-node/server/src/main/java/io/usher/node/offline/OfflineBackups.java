@@ -1,6 +1,8 @@
 package io.usher.node.offline;
 
 import io.usher.core.PolicyReplay;
+import io.usher.core.model.broker.ConfigEntry;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.StateImage;
 import io.usher.node.backup.BackupArchive;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipException;
 
 /** Inspects and restores backups while no broker runs. */
@@ -52,6 +55,15 @@ public final class OfflineBackups {
         ReplicationSettings settings = ServerSettings.of(config).replication();
         StorageDirectory.restore(settings.group(), settings.storage(), origin, begin);
         return SiteBackup.of(site, begin, Files.size(file));
+    }
+
+    /** Returns the keys of the site's configuration whose values a backup has only in sealed form. */
+    public static List<String> secrets(Path file) throws IOException {
+        return read(file).image().site().flatMap(Site::config).stream()
+                .flatMap(config -> config.entries().stream())
+                .filter(ConfigEntry::isSecret)
+                .map(ConfigEntry::key)
+                .toList();
     }
 
     private static SnapshotReader.Content read(Path file) throws IOException {

@@ -24,6 +24,7 @@ import io.usher.node.command.backup.LocalKeys;
 import io.usher.node.command.backup.PassphraseOption;
 import io.usher.node.config.Address;
 import io.usher.node.config.option.ConfigurationException;
+import io.usher.node.offline.OfflineBackups;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.proto.v1.Backup;
 import java.io.IOException;
@@ -231,6 +232,12 @@ public final class BackupCommand extends CommandGroup {
             err.println("warning: the restore undoes every change after " + Wording.time(begun.getTime())
                     + ": certificates and roles that were revoked since then are valid again. Repeat those revocations"
                     + " with 'usher certificate revoke' and 'usher role revoke' before you let users in.");
+            List<String> secrets = OfflineBackups.secrets(file);
+            if (!secrets.isEmpty()) {
+                err.println("warning: the key that decrypts " + String.join(", ", secrets) + " is not restored. Copy"
+                        + " second-factor-keys from the old storage directory, or give the secrets again with"
+                        + " 'usher site config set'.");
+            }
             err.flush();
         }
     }
