@@ -39,13 +39,19 @@ public final class LabelOptions {
     @Option(names = "--no-labels", description = "Neither require nor prefer any labels.")
     private boolean none;
 
+    @Option(names = "--no-required-labels", description = "Remove all required labels.")
+    private boolean noRequired;
+
+    @Option(names = "--no-preferred-labels", description = "Remove all preferred labels.")
+    private boolean noPreferred;
+
     public Fields fill(Fields fields, Resource.Builder resource) {
-        return fields.set("required_labels", given(required), resource::addAllRequiredLabels)
-                .set("preferred_labels", given(preferred), resource::addAllPreferredLabels)
+        return fields.set("required_labels", given(required, noRequired), resource::addAllRequiredLabels)
+                .set("preferred_labels", given(preferred, noPreferred), resource::addAllPreferredLabels)
                 .set("prefer_client_zone", clientZone, resource::setPreferClientZone);
     }
 
-    private Optional<List<Label>> given(List<Label> labels) {
-        return none ? Optional.of(List.of()) : Optional.of(labels).filter(list -> !list.isEmpty());
+    private Optional<List<Label>> given(List<Label> labels, boolean remove) {
+        return none || remove ? Optional.of(List.of()) : Optional.of(labels).filter(list -> !list.isEmpty());
     }
 }
