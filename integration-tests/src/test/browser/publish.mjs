@@ -49,7 +49,8 @@ async function aDesktopKeepsNothingOfAChoice(page, dialog) {
   await dialog.getByRole("radio", { name: "Mousepad", exact: true }).check();
   await page.getByLabel("Kind").selectOption("Desktop");
   await dialog.getByText("Dry run passed").waitFor();
-  assert.equal(await dialog.locator("code").textContent(), "usher resource create mine --kind=desktop --pool=office");
+  assert.equal(await dialog.locator("code").textContent(),
+    "usher resource create mine --kind=desktop --display-name=Mine --pool=office");
 }
 
 async function aPoolShowsTheSeatsThatItsHostsHave(page, dialog) {

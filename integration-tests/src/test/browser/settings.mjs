@@ -1,6 +1,7 @@
 // An administrator's pages of the console, in the site that console.mjs leaves behind.
 // Arguments: the console's address, and the file to save a backup to.
 import assert from "node:assert/strict";
+import { ADMINISTRATION } from "./administration-stories.mjs";
 import { newPage, withBrowser } from "./browser.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
@@ -238,9 +239,9 @@ await withBrowser(async (browser) => {
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
-    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation
+    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION
   ]) {
-    await story(page).catch(async (failure) => {
+    await story(page, site).catch(async (failure) => {
       console.log(await page.locator("body").innerText());
       throw failure;
     });

@@ -1,7 +1,7 @@
 // What the console makes of a broker's answers. ConsoleAnswersTest runs this with Node, beside the console's scripts.
 import assert from "node:assert/strict";
 import { explained } from "./decision.js";
-import { groupsOf } from "./publish.js";
+import { groupsOf } from "./access-form.js";
 import { find } from "./search.js";
 import { weeks } from "./usage.js";
 import { leadership, troubles } from "./health.js";

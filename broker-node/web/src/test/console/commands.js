@@ -12,6 +12,7 @@ import { drain, newPool, open, removeHost } from "./drain.js";
 import { defaults } from "./fields.js";
 import { removeGateway } from "./gateways.js";
 import { addMachine, revoke } from "./join.js";
+import { moreForms } from "./more-forms.js";
 import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
@@ -144,6 +145,7 @@ const FORMS = [
   [unlock("-alice")],
   [signOut("-alice")],
   [resetFactors("-alice", "https://desk.example/")],
+  ...await moreForms(),
   [promote("b2")]
 ];
 

@@ -14,6 +14,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
+import io.usher.node.cli.Terminal;
 import io.usher.node.web.ConsoleFiles;
 import io.usher.proto.v1.Gateway;
 import io.usher.proto.v1.GatewayServiceGrpc;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +36,17 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ConsoleCommandsTest {
 
-    private static final List<String> TRACES =
-            List.of("export", "audit list", "action list", "session list", "queue list", "host list", "token list");
+    private static final List<String> TRACES = List.of(
+            "export",
+            "audit list",
+            "action list",
+            "session list",
+            "queue list",
+            "host list",
+            "token list",
+            "binding list",
+            "security get",
+            "site config show");
 
     @TempDir
     private Path folder;
@@ -91,7 +102,7 @@ class ConsoleCommandsTest {
     }
 
     private JsonNode changes(SampleBroker broker) throws Exception {
-        List<String> site = Stream.of("session list", "resource list", "queue list", "pool list")
+        List<String> site = Stream.of("session list", "resource list", "queue list", "pool list", "site config show")
                 .map(list -> json(broker, list))
                 .toList();
         Files.writeString(folder.resolve("site.json"), site.toString());
@@ -130,8 +141,26 @@ class ConsoleCommandsTest {
     }
 
     private static String usher(SampleBroker broker, String... arguments) {
-        Run run = Run.in(Map.of("USHER_SERVER", broker.address()), arguments);
+        Run run = Run.with(Map.of("USHER_SERVER", broker.address()), new Typist(), arguments);
         assertThat(run.exit()).as("%s: %s", List.of(arguments), run.err()).isZero();
         return run.out();
+    }
+
+    /** Enters the secret that the forms were given. */
+    private static final class Typist implements Terminal {
+        @Override
+        public boolean isInteractive() {
+            return true;
+        }
+
+        @Override
+        public boolean confirms(String question) {
+            throw new AssertionError("expected a command that needs no confirmation, found: " + question);
+        }
+
+        @Override
+        public Optional<String> asksForSecret(String question) {
+            return Optional.of(" correct horse battery ");
+        }
     }
 }

@@ -1,5 +1,6 @@
 // The part of the publish dialog that offers a pool's installed applications, and fills in the form from one of them.
 import { bdi, element, remark, renew, state } from "./dom.js";
+import { controlIn } from "./fields.js";
 import { iconOf, listApplications } from "./installed.js";
 
 /** @typedef {import("./installed.js").Application} Application */
@@ -60,7 +61,7 @@ export class ApplicationPicker {
 
   /** @param {string} name */
   #control(name) {
-    return /** @type {HTMLInputElement} */ (this.#form.querySelector(`#field-${name}`));
+    return controlIn(this.#form, name);
   }
 
   #followPool() {

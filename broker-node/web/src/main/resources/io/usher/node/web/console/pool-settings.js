@@ -4,7 +4,8 @@ import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
 import { newPool } from "./drain.js";
-import { editPool, timeoutText } from "./pool-form.js";
+import { timeoutText } from "./kinds.js";
+import { deletePool, editPool, isDedicated } from "./pool-form.js";
 import { editPower, powerSummary } from "./power-form.js";
 import { count, id, word } from "./words.js";
 
@@ -33,8 +34,8 @@ export async function read() {
  * @param {{ pools: Pool[], hasMorePools: boolean }} site
  */
 export function show(defaults, { pools, hasMorePools }) {
-  const buttons = offers("PoolService/UpdatePool",
-    (/** @type {Pool} */ pool) => [offer("Edit", editPool(pool, defaults)), offer("Power", editPower(pool))]);
+  const buttons = offers("PoolService/UpdatePool", (pool) =>
+    [offer("Edit", editPool(pool, defaults)), offer("Power", editPower(pool)), offer("Delete", deletePool(pool))]);
   const wrapped = columns(defaults).map((column) => ({ ...column, kind: "wrapped" }));
   return [
     heading("Pools", offer("New pool", newPool())),
@@ -84,8 +85,8 @@ function columns(defaults) {
  * @param {Defaults} defaults
  */
 function seats(pool, defaults) {
-  const { dedicated, maxSessionsPerHost, seatCount } = pool;
-  if (dedicated === "DEDICATION_USER" || dedicated === "DEDICATION_DEVICE") {
+  const { maxSessionsPerHost, seatCount } = pool;
+  if (isDedicated(pool)) {
     return "1 (dedicated)";
   }
   const limit = maxSessionsPerHost || defaults.maxSessionsPerHost;

@@ -1,101 +1,103 @@
-// Changes of published desktops and applications. See dialog.js.
-import { Objection } from "./dialog.js";
-import { idField } from "./fields.js";
+// Changes of published desktops and applications. See dialog.js and form.js.
+import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
+import { controlIn, idField, valuesOf } from "./fields.js";
+import { isSame, jsonOf, optionsOf, partOf, update } from "./form.js";
+import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { hostWarnings, iconOf } from "./installed.js";
+import { FLAG, LIMIT, TEXT, choice, choices, namesOf, pairs, reference } from "./kinds.js";
 import { ApplicationPicker, INSTALLED_ICON, valuesFrom } from "./picker.js";
+import { ICONS } from "./resource-icons.js";
 import { option } from "./shell.js";
-import { base64, id, plain } from "./words.js";
+import { id, plain } from "./words.js";
 
-const ALLOW = "FILTER_EFFECT_ALLOW";
-const DENY = "FILTER_EFFECT_DENY";
-// The id of the one rule that the form writes.
-const RULE = "groups";
-
-const ICONS = [
-  "desktop", "application", "terminal", "document", "spreadsheet", "presentation", "browser", "mail", "files",
-  "picture", "code", "database"
-];
-const MOST_PNG_BYTES = 16 * 1024;
+/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./form.js").Part} Part */
+/** @typedef {{ pools: { name: string }[], folders: { name: string }[] }} Site */
+/**
+ * @typedef {import("./access-form.js").Filter & { name: string, kind: string, displayName: string, folder: string,
+ *   commandLine: string, pools: string[], icon: string, blockedTransfers: string[] }} Resource
+ */
 
 const NEW = {
-  displayName: "", commandLine: "", pools: [], folder: "", state: "STATE_ENABLED", maintenanceMessage: "",
-  filterRules: [], defaultEffect: ALLOW, icon: ""
+  ...EVERYONE, name: "", kind: "", displayName: "", commandLine: "", pools: [], folder: "", icon: "",
+  blockedTransfers: [], requiredLabels: [], preferredLabels: []
 };
 
-// A name as the option --rule takes it.
-const inRule = (name) => /^"|[|;]|,.*:/.test(name) ? `"${name.replaceAll('"', '""')}"` : name;
+const TRANSFERS = choices("TRANSFER_", {
+  CLIPBOARD_TO_HOST: "Pasting into the session", CLIPBOARD_FROM_HOST: "Copying out of the session",
+  FILES_TO_HOST: "Uploading files", FILES_FROM_HOST: "Downloading files"
+});
+const POLICY = choice("OVER_LIMIT_POLICY_", {
+  WARN_USER_AND_REFUSE: "Refuse", NOTIFY_BOTH_AND_REFUSE: "Refuse, and tell administrators",
+  WARN_USER_AND_START: "Start, and warn the user", NOTIFY_ADMINISTRATORS_AND_START: "Start, and tell administrators",
+  NOTIFY_BOTH_AND_START: "Start, and tell both"
+});
 
-// The options that set each field of a resource.
-const OPTIONS = {
-  displayName: (text) => option("display-name", text),
-  commandLine: (text) => option("command-line", text),
-  pools: (pools) => option("pool", pools.map(id).join(",")),
-  folder: (folder) => folder ? option("folder", id(folder)) : "--no-folder",
-  state: (state) => option("state", plain(state, "STATE_")),
-  maintenanceMessage: (text) => option("maintenance-message", text),
-  filterRules: ([rule]) =>
-    rule ? option("rule", `${RULE}: allow; group=${rule.criteria[0].objects.map(inRule).join("|")}`) : "--no-rules",
-  icon: (icon) => option("icon", icon.name ? `./${icon.name}` : icon),
-  defaultEffect: (effect) => option("default-rule", plain(effect, "FILTER_EFFECT_"))
-};
+/** @type {import("./form.js").Settings<"Resource">} */
+const ADVANCED = [
+  ["blockedTransfers", "Block", TRANSFERS, "block-transfer", { group: "Clipboard and files" }],
+  ["concurrentUserLimit", "Concurrent users", LIMIT, "concurrent-user-limit",
+    { group: "Licences", placeholder: "No limit" }],
+  ["overConcurrentUserLimit", "When all are in use", POLICY, "over-concurrent-user-limit", { group: "Licences" }],
+  ["requiredLabels", "Required labels", pairs("key", "value", "--no-required-labels"), "require-label",
+    { group: "Host labels", hint: "A host must have all of them, such as “gpu=yes, zone=east”." }],
+  ["preferredLabels", "Preferred labels", pairs("key", "value", "--no-preferred-labels"), "prefer-label",
+    { group: "Host labels", hint: "In order of preference." }],
+  ["preferClientZone", "Prefer hosts in the client's zone", FLAG, "prefer-client-zone", { group: "Host labels" }]
+];
 
-// The site is {pools, folders}.
+/** @param {Site} site */
 export function publish(site) {
-  const kinds = [["KIND_DESKTOP", "Desktop"], ["KIND_APPLICATION", "Application"]];
-  const all = fields(NEW, site);
-  const pool = all.find((field) => field?.name === "pool");
+  /** @type {Pick<ApplicationPicker, "chosen">} */
   let picker = { chosen: null };
+  const all = partOf(NEW, settings(NEW, site)).fields;
+  const fields = [
+    { name: "kind", label: "Kind", ...choice("KIND_", { DESKTOP: "Desktop", APPLICATION: "Application" }).control },
+    ...all.filter(({ name }) => name === "pool"), idField("office"), ...all.filter(({ name }) => name !== "pool")
+  ];
+  const edits = (/** @type {Resource} */ base, /** @type {Values} */ values) =>
+    partOf(base, settings(base, site)).edits({ ...values, displayName: values.displayName || defaultName(values) });
   return {
     title: "Publish a desktop or application", verb: "Publish", method: "ResourceService/CreateResource",
-    done: "Published.",
-    fields: [
-      { name: "kind", label: "Kind", kind: "choice", choices: kinds }, pool, idField("office"),
-      ...all.filter((field) => field !== pool)
-    ],
-    attach: (form) => picker = new ApplicationPicker(form),
-    request: async (values) => {
-      const icon = values.icon === INSTALLED_ICON ? await iconOf(picker.chosen) : values.icon;
-      const resource = { kind: values.kind, ...await withPicture(changed(NEW, { ...values, icon })) };
+    done: "Published.", fields,
+    attach: (/** @type {HTMLFormElement} */ form) => {
+      picker = new ApplicationPicker(form);
+      form.addEventListener("input", () => {
+        controlIn(form, "displayName").placeholder = defaultName(valuesOf(form, fields));
+      });
+    },
+    request: async (/** @type {Values} */ values) => {
+      const icon = picker.chosen && values.icon === INSTALLED_ICON ? await iconOf(picker.chosen) : values.icon;
+      const resource = { kind: values.kind, ...await jsonOf(edits(NEW, { ...values, icon })) };
       return { resourceId: values.id, resource };
     },
-    command: (values) => [
+    command: (/** @type {Values} */ values) => [
       "resource", "create", values.id,
       picker.chosen ? option("application", picker.chosen.id) : option("kind", plain(values.kind, "KIND_")),
-      ...words(changed({ ...NEW, ...valuesFrom(picker.chosen) }, values))
+      ...optionsOf(edits({ ...NEW, ...valuesFrom(picker.chosen) }, values))
     ],
-    warnings: (values) => hostWarnings(changed(NEW, values), picker.chosen)
+    verdict: (/** @type {{ resource: Resource }} */ answer) => consequences(NEW, answer.resource),
+    warnings: (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
+      hostWarnings(answer.resource, picker.chosen)
   };
 }
 
+/**
+ * @param {Resource} resource
+ * @param {Site} site
+ */
 export function edit(resource, site) {
-  const { name, etag, state, maintenanceMessage } = resource;
-  const states = [
-    ["STATE_ENABLED", "Available"], ["STATE_MAINTENANCE", "In maintenance (visible, cannot be opened)"],
-    ["STATE_DISABLED", "Hidden"]
-  ];
+  const words = ["resource", "update", id(resource.name)];
   return {
-    title: `Edit ${id(name)}`, verb: "Save", method: "ResourceService/UpdateResource", done: "Saved.",
-    about: !groupsOf(resource) && "Its filtering rules cannot be edited here. Use 'usher resource update'.",
-    fields: [
-      { name: "state", label: "State", kind: "choice", choices: states, value: state },
-      {
-        name: "maintenanceMessage", label: "Message for users", value: maintenanceMessage, longest: 512,
-        isOptional: true, when: (values) => values.state === "STATE_MAINTENANCE"
-      },
-      ...fields(resource, site)
-    ],
-    request: async (values) => {
-      const changes = await withPicture(changed(resource, values));
-      if (Object.keys(changes).length === 0) {
-        throw new Objection("no changes yet", "notice");
-      }
-      return { resource: { name, etag, ...changes }, updateMask: Object.keys(changes).join(",") };
-    },
-    command: (values) => ["resource", "update", id(name), ...words(changed(resource, values)), option("etag", etag)],
-    warnings: (values) => hostWarnings({ ...resource, ...changed(resource, values) })
+    title: `Edit ${id(resource.name)}`, method: "ResourceService/UpdateResource",
+    ...update("resource", resource, words, [...AVAILABILITY, ...settings(resource, site)]),
+    verdict: (/** @type {{ resource: Resource }} */ answer) => consequences(resource, answer.resource),
+    warnings: (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
+      hostWarnings(answer.resource)
   };
 }
 
+/** @param {{ name: string }} resource */
 export function withdraw({ name }) {
   return {
     title: `Remove ${id(name)}`, verb: "Remove", method: "ResourceService/DeleteResource", isGrave: true,
@@ -105,90 +107,89 @@ export function withdraw({ name }) {
   };
 }
 
-// The groups that alone may use a resource, none for everybody; null where its rules say more than that.
-export function groupsOf({ filterRules: [rule, ...others], defaultEffect }) {
-  if (!rule) {
-    return defaultEffect === DENY ? null : [];
-  }
-  const [criterion, ...more] = rule.criteria;
-  const isPlain = others.length + more.length === 0 && rule.effect === ALLOW && defaultEffect === DENY
-    && criterion?.kind === "KIND_GROUP" && !criterion.negated;
-  return isPlain ? criterion.objects : null;
+/**
+ * “Time sheets” for time-sheets. A tile already says that it is a desktop, so the id "desktop" gets its pool's name.
+ * @param {Values} values
+ */
+function defaultName(values) {
+  const name = (values.id === "desktop" ? `${id(values.pool)} desktop` : values.id).replaceAll("-", " ");
+  return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-function fields(resource, { pools, folders }) {
-  const choices = (objects, kept) =>
-    [...new Set([...objects.map(({ name }) => name), ...kept.filter(Boolean)])].map((name) => [name, id(name)]);
+/**
+ * @param {Resource} resource
+ * @param {Site} site
+ * @returns {import("./form.js").Settings<"Resource">}
+ */
+function settings(resource, { pools, folders }) {
   return [
-    { name: "displayName", label: "Display name", value: resource.displayName, longest: 512, isOptional: true },
-    {
-      name: "commandLine", label: "Command line", value: resource.commandLine, longest: 255,
-      hint: "The command to run on the host, such as “libreoffice --writer”.",
+    ["displayName", "Display name", TEXT, "display-name"],
+    ["commandLine", "Command line", TEXT, "command-line", {
+      isOptional: false, longest: 255, hint: "The command to run on the host, such as “libreoffice --writer”.",
       when: ({ kind = resource.kind }) => kind === "KIND_APPLICATION"
-    },
-    { name: "pool", label: "Pool", kind: "choice", choices: choices(pools, resource.pools), value: resource.pools[0] },
-    pools.length > 1 && {
-      name: "spare", label: "Overflow pool", kind: "choice", value: resource.pools[1], isOptional: true,
-      choices: [["", "None"], ...choices(pools, resource.pools)]
-    },
-    folders.length > 0 && {
-      name: "folder", label: "Folder", kind: "choice", value: resource.folder, isOptional: true,
-      choices: [["", "None"], ...choices(folders, [resource.folder])]
-    },
-    {
-      name: "icon", label: "Icon", kind: "choice", value: resource.icon, isOptional: true,
-      choices: [
-        ["", "Default"], ...ICONS.map((name) => [name, name]),
-        ...resource.icon.startsWith("data:") ? [[resource.icon, "Current icon"]] : [], ["file", "Upload a file"]
-      ]
-    },
-    { name: "file", label: "PNG file (up to 16 KiB)", kind: "png", when: ({ icon }) => icon === "file" },
-    groupsOf(resource) && {
-      name: "groups", label: "Allowed groups", kind: "lines", value: groupsOf(resource).join("\n"),
-      isOptional: true, hint: "One group per line. Leave empty to allow everyone."
-    }
+    }],
+    poolsPart(resource.pools, namesOf(pools, resource.pools)),
+    ["folder", "Folder", reference(folders, resource.folder), "folder", { when: () => folders.length > 0 }],
+    iconPart(resource.icon), access(resource), ...ADVANCED
   ];
 }
 
-// The fields of the resource that the values change.
-function changed(resource, values) {
-  const wanted = {
-    ...values,
-    commandLine: (values.kind ?? resource.kind) === "KIND_APPLICATION" ? values.commandLine : "",
-    pools: [...new Set([values.pool, values.spare, ...resource.pools.slice(2)].filter(Boolean))],
-    icon: values.icon === "file" ? values.file : values.icon,
-    ...access(resource, values.groups)
+/**
+ * Edits the first two pools, and keeps any further ones.
+ * @param {string[]} before
+ * @param {string[][]} all
+ * @returns {Part}
+ */
+function poolsPart(before, all) {
+  return {
+    fields: [
+      { name: "pool", label: "Pool", kind: "choice", choices: all, value: before[0] },
+      {
+        name: "spare", label: "Overflow pool", kind: "choice", value: before[1], isOptional: true,
+        choices: [["", "None"], ...all], when: () => all.length > 1
+      }
+    ],
+    edits: ({ pool, spare }) => {
+      const json = [...new Set([pool, spare, ...before.slice(2)].filter(Boolean))];
+      return isSame(json, before) ? [] : [{ path: "pools", json, options: option("pool", json.map(id).join(",")) }];
+    }
   };
-  return Object.fromEntries(Object.keys(OPTIONS)
-    .filter((field) => field in wanted && JSON.stringify(wanted[field]) !== JSON.stringify(resource[field]))
-    .map((field) => [field, wanted[field]]));
 }
 
-// Puts the contents of a chosen file in its place.
-async function withPicture(changes) {
-  const { icon } = changes;
-  if (!icon?.name) {
-    return changes;
-  }
-  if (icon.size > MOST_PNG_BYTES) {
-    throw new Objection(`the icon is too large (${Math.ceil(icon.size / 1024)} KiB); the limit is 16 KiB`);
-  }
-  return { ...changes, icon: `data:image/png;base64,${base64(new Uint8Array(await icon.arrayBuffer()))}` };
+/**
+ * @param {string} before
+ * @returns {Part}
+ */
+function iconPart(before) {
+  return {
+    fields: [
+      {
+        name: "icon", label: "Icon", kind: "choice", value: before, isOptional: true,
+        choices: [
+          ["", "Default"], ...ICONS.map((name) => [name, name]),
+          ...before.startsWith("data:") ? [[before, "Current icon"]] : [], ["file", "Upload a file"]
+        ]
+      },
+      {
+        name: "file", label: "Image file (PNG or JPEG)", kind: "file", accept: IMAGE_TYPES,
+        when: ({ icon }) => icon === "file"
+      }
+    ],
+    edits: ({ icon, file }) => {
+      const [json, text] = icon === "file" ? [() => pngDataUrl(file, "icon"), `./${file.name}`] : [icon, icon];
+      return icon === before ? [] : [{ path: "icon", json, options: option("icon", text) }];
+    }
+  };
 }
 
-function access(resource, lines) {
-  const objects = lines?.split("\n").map((line) => line.trim()).filter(Boolean);
-  if (!objects || objects.join("\n") === groupsOf(resource).join("\n")) {
-    return {};
-  }
-  // The command line could not say the same.
-  if (objects.some((group) => /[|;]/.test(group))) {
-    throw new Objection("enter one group per line; group names cannot contain | or ;");
-  }
-  const rule = { ruleId: RULE, effect: ALLOW, criteria: [{ kind: "KIND_GROUP", objects }] };
-  return objects.length > 0 ? { filterRules: [rule], defaultEffect: DENY } : { filterRules: [], defaultEffect: ALLOW };
-}
-
-function words(changes) {
-  return Object.entries(changes).map(([field, value]) => OPTIONS[field](value));
+/**
+ * @param {Resource} before
+ * @param {Resource} after
+ */
+function consequences(before, after) {
+  return [
+    ...accessConsequences(before, after),
+    before.blockedTransfers.length === 0 && after.blockedTransfers.length > 0
+      && "It will open only in a browser tab, because the portal enforces the blocks."
+  ];
 }

@@ -1,0 +1,117 @@
+/*
+ * Builds the change of an API object (see dialog.js) from a list of settings. A setting is one line, such as
+ *
+ *   ["spareSeats", "Spare seats", NUMBER, "spare-seats", { hint: "…" }]
+ *
+ * with the API's field, the label, the kind (see kinds.js), the option of the command, and more about the control.
+ * The control, the request with its update mask, and the equivalent command all follow from it.
+ */
+import { Objection } from "./dialog.js";
+import { optional } from "./shell.js";
+
+/** @typedef {import("./fields.js").Field} Field */
+/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {typeof import("./contract.js").MESSAGES} Messages */
+
+/**
+ * @template {keyof Messages} M the message of the API, whose field names the compiler checks
+ * @typedef {[keyof Messages[M] & string, string, import("./kinds.js").Kind, string, Partial<Field>?]} Setting
+ */
+
+/** @typedef {{ path: string, json: unknown, options: string | string[] }} Edit json may be a function that loads it */
+/** @typedef {{ fields: Field[], edits: (values: Values) => Edit[] }} Part a setting that has several controls */
+/** @typedef {[string, string, import("./kinds.js").Kind, string, Partial<Field>?] | Part} Entry */
+
+/**
+ * @template {keyof Messages} M
+ * @typedef {(Setting<M> | Part)[]} Settings
+ */
+
+/**
+ * The change of an existing object. Only edited fields are sent, so the others keep their values.
+ * @param {string} key the field of the request that holds the object
+ * @param {Values} object as api.js has read it
+ * @param {string[]} words the command without options
+ * @param {Entry[]} settings
+ */
+export function update(key, object, words, settings) {
+  const { name, etag } = object;
+  const { fields, edits } = partOf(object, settings);
+  return {
+    verb: "Save", done: "Saved.", fields,
+    request: async (/** @type {Values} */ values) => {
+      const changes = await jsonOf(edits(values));
+      if (Object.keys(changes).length === 0) {
+        throw new Objection("no changes yet", "notice");
+      }
+      return { [key]: { name, etag, ...changes }, updateMask: Object.keys(changes).join(",") };
+    },
+    command: (/** @type {Values} */ values) => [...words, ...optionsOf(edits(values)), optional("etag", etag)]
+  };
+}
+
+/**
+ * The controls of some settings, and what their values change in an object.
+ * @param {Values} object has the defaults if it is yet to be created
+ * @param {Entry[]} settings
+ * @returns {Part}
+ */
+export function partOf(object, settings) {
+  const parts = settings.map((setting) => Array.isArray(setting) ? single(object, setting) : setting);
+  return { fields: parts.flatMap((one) => one.fields), edits: (values) => parts.flatMap((one) => one.edits(values)) };
+}
+
+/**
+ * @param {Values} object
+ * @param {Exclude<Entry, Part>} setting
+ * @returns {Part}
+ */
+function single(object, [path, label, kind, flag, more]) {
+  const shown = kind.show(object[path]);
+  const field = { name: path, label, value: shown, ...kind.control, ...more };
+  return {
+    fields: [field],
+    edits: (values) => {
+      // An untouched control is not parsed: it may show its value less exactly than the site has it.
+      const isUntouched = isSame(values[path], typeof shown === "string" ? shown.trim() : shown);
+      if (isUntouched || (field.when && !field.when(values))) {
+        return [];
+      }
+      const value = kind.parse(values[path]);
+      return isSame(value, object[path])
+        ? [] : [{ path, json: kind.json ? kind.json(value) : value, options: kind.options(flag, value) }];
+    }
+  };
+}
+
+/** @type {(one: unknown, other: unknown) => boolean} */
+export const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
+
+/**
+ * The edited fields, as a request has them.
+ * @param {Edit[]} edits
+ * @returns {Promise<Values>}
+ */
+export async function jsonOf(edits) {
+  return Object.fromEntries(await Promise.all(
+    edits.map(async ({ path, json }) => [path, typeof json === "function" ? await json() : json])));
+}
+
+/** @param {Edit[]} edits */
+export function optionsOf(edits) {
+  return edits.flatMap(({ options }) => options);
+}
+
+/**
+ * The labels and values of settings, for reading. Leaves out those that the form would hide or collapse.
+ * @param {Field[]} fields
+ * @returns {[string, string][]}
+ */
+export function summaryOf(fields) {
+  const values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
+  return fields.filter(({ when, group }) => !group && (!when || when(values))).map((field) => {
+    const { label, value, choices, placeholder } = field;
+    const text = typeof value === "boolean" ? (value ? "Yes" : "No") : choices?.find(([one]) => one === value)?.[1];
+    return [label, text ?? (value.replaceAll("\n", ", ") || placeholder || "–")];
+  });
+}

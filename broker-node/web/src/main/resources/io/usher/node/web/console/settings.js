@@ -1,0 +1,81 @@
+// The settings of the whole site: its own, those for security, and each section of its configuration.
+import { ask } from "./api.js";
+import { editSection, isConfigured, machineNote, readSections, removeSection } from "./config-form.js";
+import { offer } from "./dialog.js";
+import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
+import { summaryOf } from "./form.js";
+import { withMenu } from "./menu.js";
+import { editSecondFactor, editSecurity, editSite, removeAddress, setAddress } from "./site-forms.js";
+import { many, sentence } from "./words.js";
+
+/** @typedef {{ virtualIp: string, loadBalancer: string }} Address */
+
+export async function read() {
+  const [{ site }, { securitySettings }, sections] = await Promise.all(
+    [ask("SiteService/GetSite"), ask("SiteService/GetSecuritySettings"), readSections()]);
+  return { site, securitySettings, sections };
+}
+
+/**
+ * @param {Awaited<ReturnType<typeof read>>} settings
+ * @param {{ status: { sharedAddress: Address } }} cluster
+ */
+export function show({ site, securitySettings, sections }, { status }) {
+  return [
+    heading("Settings"),
+    remark("These apply to the whole site. All machines follow them without a restart."),
+    element("div", { class: "settings" },
+      formCard("General", editSite(site)), formCard("Security", editSecurity(securitySettings)),
+      formCard("Second factor", editSecondFactor(securitySettings)), addressCard(status.sharedAddress),
+      sections.map(sectionCard))
+  ];
+}
+
+/**
+ * @param {string} title
+ * @param {import("./dialog.js").Change & { fields: import("./fields.js").Field[] }} change
+ */
+function formCard(title, change) {
+  return card(title, actions(offer("Edit", change)), facts(summaryOf(change.fields)));
+}
+
+/** @param {Address} address */
+function addressCard(address) {
+  const change = setAddress(address);
+  const host = address.virtualIp || address.loadBalancer;
+  return card("Shared address",
+    actions(withMenu([offer(host ? "Edit" : "Set up", change), host && offer("Remove", removeAddress())])),
+    host ? facts(summaryOf(change.fields)) : remark(change.about));
+}
+
+/** @param {import("./config-form.js").Section} section */
+function sectionCard(section) {
+  const isSet = isConfigured(section);
+  const note = (/** @type {string} */ level, /** @type {string} */ text) => element("p", null, state(level, text));
+  return card(section.title,
+    actions(withMenu(
+      [offer(isSet ? "Edit" : "Set up", editSection(section)), isSet && offer("Remove", removeSection(section))])),
+    section.machines.map((one) => note(one.state === "STATE_FAILED" ? "bad" : "warning", machineNote(one))),
+    section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
+    isSet
+      ? facts(section.settings.filter((one) => one.isSet).map((one) => [one.label, valueText(one)]))
+      : remark(section.help));
+}
+
+/** @param {import("./config-form.js").Setting} setting */
+function valueText({ secret, type, values }) {
+  if (secret) {
+    return "Saved (never shown)";
+  }
+  switch (type) {
+    case "TYPE_BOOLEAN": return values[0] === "true" ? "Yes" : "No";
+    case "TYPE_MULTILINE": return many(values[0].split("-----BEGIN ").length - 1, "certificate");
+    default: return values.join(", ");
+  }
+}
+
+/** @param {string[][]} pairs of a label and its value */
+function facts(pairs) {
+  return element("dl", null, pairs.map(([label, value]) =>
+    element("div", null, element("dt", null, label), element("dd", null, bdi(value)))));
+}
