@@ -37,7 +37,7 @@ async function aNewSitePublishesItsFirstDesktop(page) {
   assert.deepEqual((await site.call("ResourceService/ListResources")).resources, [], "a dry run changes nothing");
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 32, height: 32 } });
   await page.getByLabel("Icon").selectOption("Upload a file");
-  await page.getByLabel("PNG file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });
+  await page.getByLabel("Image file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });
   await confirm(page, "Publish");
   const { resource } = await site.call("ResourceService/GetResource", { name: "resources/desktop" });
   assert.equal(resource.icon, `data:image/png;base64,${buffer.toString("base64")}`);

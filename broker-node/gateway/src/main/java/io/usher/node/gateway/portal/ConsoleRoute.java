@@ -37,14 +37,17 @@ import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UserServiceGrpc;
 import io.usher.proto.v1.WhatIfServiceGrpc;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -57,6 +60,9 @@ import java.util.stream.Stream;
  * audit log shows the user's name. Thread-safe.
  */
 record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handler<RoutingContext> {
+
+    /** A test may take 30 s, and the client divides its timeout among up to five brokers. */
+    private static final Duration TEST_TIMEOUT = Duration.ofSeconds(150);
 
     /** Listed one by one: calls that act on the certificate of the connection would act on the gateway's. */
     private static final Map<String, MethodDescriptor<?, ?>> METHODS = Stream.concat(
@@ -74,6 +80,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             SecondFactorServiceGrpc.getListSecondFactorsMethod(),
                             SecondFactorServiceGrpc.getResetSecondFactorsMethod(),
                             UserServiceGrpc.getListUsersMethod(),
+                            SharedAddressServiceGrpc.getSetSharedAddressMethod(),
+                            SharedAddressServiceGrpc.getRemoveSharedAddressMethod(),
                             SignInAttemptServiceGrpc.getUnlockSignInMethod(),
                             SignInServiceGrpc.getListSignInsMethod(),
                             SignInServiceGrpc.getSignOutUserMethod()),
@@ -96,6 +104,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                                     RoleServiceGrpc.getServiceDescriptor(),
                                     ScheduleServiceGrpc.getServiceDescriptor(),
                                     SessionServiceGrpc.getServiceDescriptor(),
+                                    SiteConfigServiceGrpc.getServiceDescriptor(),
                                     SiteServiceGrpc.getServiceDescriptor(),
                                     WhatIfServiceGrpc.getServiceDescriptor())
                             .flatMap(service -> service.getMethods().stream())
@@ -127,7 +136,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
             new ForwardedStream<>(brokers.newCall(method, asVisitor), reply).start(request);
             return Future.succeededFuture();
         }
-        var call = brokers.callAsync(method, request, brokers.timeout(), asVisitor);
+        boolean isTest = listed.equals(SiteConfigServiceGrpc.getTestSiteConfigMethod());
+        var call = brokers.callAsync(method, request, isTest ? TEST_TIMEOUT : brokers.timeout(), asVisitor);
         return exchange.after(call).transform(answer -> {
             if (answer.succeeded()) {
                 return reply(exchange, 200, MessageJson.print(answer.result()));

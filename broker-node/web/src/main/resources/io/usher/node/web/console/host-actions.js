@@ -2,13 +2,14 @@
 import { logOffHost, message, restart } from "./assist.js";
 import { offer } from "./dialog.js";
 import { drain, open, removeHost } from "./drain.js";
+import { settingsButtons } from "./host-forms.js";
 import { trustButton } from "./host-trust.js";
 import { isNotOn, machineButtons, powerButtons } from "./power.js";
 
 /**
- * @typedef {import("./power.js").Host & { pool: string, logonControl: string,
+ * @typedef {import("./power.js").Host & { pool: string, logonControl: string, agentlessAddress: string,
  *   trust: import("./host-trust.js").Trust }} Host
- * @typedef {{ name: string }} Pool
+ * @typedef {{ name: string, dedicated: string }} Pool
  */
 
 /**
@@ -25,7 +26,7 @@ export function hostButtons(host, pools) {
     isNotOn(host) ? [powerButtons(host), logons] : [logons, powerButtons(host)],
     isUp && host.sessionCount > 0
       && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
-    machineButtons(host),
+    settingsButtons(host, pools), machineButtons(host),
     isUp ? offer("Restart", restart(host)) : offer("Remove", removeHost(host))
   ];
 }

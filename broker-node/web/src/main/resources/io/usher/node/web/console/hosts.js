@@ -6,6 +6,7 @@ import { offer, offers } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
 import { historyCard, readHistory } from "./history.js";
 import { hostButtons } from "./host-actions.js";
+import { addWindowsHost } from "./host-forms.js";
 import { logonTime, runningState } from "./host-health.js";
 import { cpu, memory, seats } from "./host-load.js";
 import { addMachine } from "./join.js";
@@ -53,6 +54,7 @@ export function show({ listed, usage, history }, { pools }, choice) {
     heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
       pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
       pool && element("a", { class: "button", href: link({ view: "pools" }) }, "Settings"),
+      pools.length > 0 && offer("Add a Windows host", addWindowsHost(pool ? [pool] : pools)),
       offer("Add a host", addMachine("host", pool ? [pool] : pools), "primary")),
     pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
     history && historyCard(history),

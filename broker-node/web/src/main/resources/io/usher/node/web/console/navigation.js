@@ -11,12 +11,14 @@ import * as gateways from "./gateways.js";
 import * as hosts from "./hosts.js";
 import * as notifications from "./notifications.js";
 import * as overview from "./overview.js";
+import * as owners from "./owners.js";
 import * as poolSettings from "./pool-settings.js";
 import * as reports from "./reports.js";
 import * as resources from "./resources.js";
 import * as roles from "./roles.js";
 import * as schedules from "./schedules.js";
 import * as sessions from "./sessions.js";
+import * as settings from "./settings.js";
 import * as users from "./users.js";
 import { symbol } from "./symbols.js";
 
@@ -35,10 +37,12 @@ const GROUPS = {
   Desktops: {
     hosts: { label: "Hosts", page: hosts },
     pools: { label: "Pools", page: poolSettings },
+    owners: { label: "Dedicated desktops", page: owners },
     published: { label: "Published", page: resources },
     schedules: { label: "Schedules", page: schedules }
   },
   Site: {
+    settings: { label: "Settings", page: settings },
     brokers: { label: "Brokers", page: brokers },
     gateways: { label: "Gateways", page: gateways },
     roles: { label: "Roles", page: roles },
