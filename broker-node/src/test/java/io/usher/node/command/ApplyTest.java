@@ -3,6 +3,7 @@ package io.usher.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.cli.ExitCode;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,6 +187,17 @@ class ApplyTest {
 
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).contains("at most 2000 objects, found 2001", "split the file");
+    }
+
+    @Test
+    void scalesImageFilesBesideTheSettingsAlikeEachTime() throws IOException {
+        usher("site", "upgrade", "--yes");
+        Path photo = folder.resolve("photo.jpg");
+        ImageIO.write(new BufferedImage(900, 300, BufferedImage.TYPE_INT_RGB), "jpeg", photo.toFile());
+        String file = "branding: {logo: photo.jpg}\nresources: {desktop: {icon: photo.jpg}}";
+
+        assertThat(rows(apply(file))).filteredOn(row -> row.contains("(PNG of")).hasSize(2);
+        assertThat(rows(apply(file))).noneMatch(row -> row.contains("(PNG of"));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.usher.node.files;
 
 import java.awt.color.ColorSpace;
+import java.awt.color.ICC_ColorSpace;
 import java.awt.image.AreaAveragingScaleFilter;
 import java.awt.image.BufferedImage;
 import java.awt.image.FilteredImageSource;
 import java.awt.image.PixelGrabber;
-import java.awt.image.Raster;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class ImageScaler {
             if (isTruncated.get()) {
                 throw new IOException("the image is incomplete, as after an interrupted download; save it again");
             }
-            return image.getColorModel().getColorSpace().getType() == ColorSpace.TYPE_GRAY ? asRgb(image) : image;
+            return inSrgb(image);
         } catch (IIOException | EOFException | RuntimeException e) {
             throw new IOException("the image is damaged or unsupported (" + e.getMessage() + "); save it again", e);
         } finally {
@@ -68,18 +68,28 @@ public final class ImageScaler {
         }
     }
 
-    /** The JDK takes gray for linear light, and would brighten the image. */
-    private static BufferedImage asRgb(BufferedImage gray) {
-        Raster samples = gray.getRaster();
-        int white = (1 << gray.getColorModel().getComponentSize(0)) - 1;
-        BufferedImage rgb = new BufferedImage(gray.getWidth(), gray.getHeight(), BufferedImage.TYPE_INT_ARGB);
-        for (int y = 0; y < gray.getHeight(); y++) {
-            for (int x = 0; x < gray.getWidth(); x++) {
-                int level = samples.getSample(x, y, 0) * 255 / white;
-                rgb.setRGB(x, y, (gray.getRGB(x, y) & 0xff000000) | (level * 0x010101));
+    /** The JDK takes gray, and CMYK without a profile, for linear light, and would wash the image out. */
+    private static BufferedImage inSrgb(BufferedImage image) {
+        ColorSpace space = image.getColorModel().getColorSpace();
+        boolean isGray = space.getType() == ColorSpace.TYPE_GRAY;
+        if (!isGray && (space.getType() != ColorSpace.TYPE_CMYK || space instanceof ICC_ColorSpace)) {
+            return image;
+        }
+        int white = (1 << image.getColorModel().getComponentSize(0)) - 1;
+        int[] samples = new int[4];
+        BufferedImage result = new BufferedImage(image.getWidth(), image.getHeight(), BufferedImage.TYPE_INT_ARGB);
+        for (int y = 0; y < image.getHeight(); y++) {
+            for (int x = 0; x < image.getWidth(); x++) {
+                image.getRaster().getPixel(x, y, samples);
+                int argb = isGray ? image.getRGB(x, y) >>> 24 : 255;
+                for (int band = 0; band < 3; band++) {
+                    int level = isGray ? samples[0] * 255 / white : (255 - samples[band]) * (255 - samples[3]) / 255;
+                    argb = (argb << 8) | level;
+                }
+                result.setRGB(x, y, argb);
             }
         }
-        return rgb;
+        return result;
     }
 
     /** Returns a PNG that fits into a rectangle, without metadata. */

@@ -4,9 +4,11 @@ import com.google.api.FieldBehavior;
 import com.google.api.FieldBehaviorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.usher.node.cli.image.ImageKind;
 import io.usher.proto.v1.Host;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -54,8 +56,12 @@ public record SettingKey(String name, FieldDescriptor field, String defaultValue
         return field.equals(Host.getDescriptor().findFieldByNumber(Host.POOL_FIELD_NUMBER));
     }
 
-    boolean isIcon() {
-        return name.equals("icon");
+    Optional<ImageKind> image() {
+        return switch (name) {
+            case "icon" -> Optional.of(ImageKind.ICON);
+            case "logo" -> Optional.of(ImageKind.LOGO);
+            default -> Optional.empty();
+        };
     }
 
     /** Whether a file may call it so. */

@@ -9,7 +9,6 @@ import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.option.ItemConverter;
 import io.usher.node.cli.option.StartConverter;
-import io.usher.node.cli.output.IconText;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.config.DurationText;
 import io.usher.node.config.option.RawValue;
@@ -59,11 +58,6 @@ record SettingReader(Instant now, Consumer<String> doubts) {
         }
         Object value = given(key, raw);
         doubtZero(key, value);
-        if (key.isIcon() && IconText.isFileName((String) value)) {
-            throw new IllegalArgumentException("expected the name of a built-in icon or a data URL, found "
-                    + raw.found() + "; set a PNG file with 'usher resource update NAME --icon FILE', after which"
-                    + " 'usher export' prints its data URL");
-        }
         return Optional.of(value).filter(given -> !given.equals(List.of()));
     }
 
@@ -107,7 +101,8 @@ record SettingReader(Instant now, Consumer<String> doubts) {
                 && Set.of("binding_unused", "idle_timeout").contains(field.getName());
         return text.isEmpty()
                 || (text.equalsIgnoreCase("inherit") && INHERITED.contains(field.getName()))
-                || (text.equalsIgnoreCase("none") && field.isRepeated())
+                || (text.equalsIgnoreCase("none")
+                        && (field.isRepeated() || key.name().equals("logo")))
                 || isEndless;
     }
 

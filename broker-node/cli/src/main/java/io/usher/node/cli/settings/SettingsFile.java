@@ -12,6 +12,7 @@ import io.usher.node.config.option.YamlText;
 import io.usher.proto.v1.NotificationRule.Measure;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleGrant;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -39,6 +40,7 @@ public final class SettingsFile {
     private final ConfigFile config = new ConfigFile(complaints);
     private final Map<String, DesiredObject> wanted = new LinkedHashMap<>();
     private final Set<SettingsKind> kinds = EnumSet.noneOf(SettingsKind.class);
+    private String currentFile = "";
 
     public SettingsFile(Instant now) {
         this.now = now;
@@ -46,6 +48,7 @@ public final class SettingsFile {
 
     /** Reads one more text. */
     public void read(String file, String text) {
+        currentFile = file;
         if (text.isBlank()) {
             complaints.add(file + ": expected sections such as pools: and resources:, found an empty file");
             return;
@@ -157,17 +160,24 @@ public final class SettingsFile {
         String place = raw.place().text() + ": " + path + ": ";
         SettingReader reader = new SettingReader(now, doubt -> doubts.add(new Doubt(Optional.of(key), place + doubt)));
         try {
-            Optional<Object> value = reader.read(key, raw);
+            Optional<Object> value = reader.read(key, raw).map(given -> withImage(key, given));
             if (values.put(key, value) != null) {
                 complaints.add(place + "is given twice; remove one");
             }
-            if (key.isIcon()
+            if (key.image().isPresent()
                     && value.filter(icon -> IconText.isTruncated((String) icon)).isPresent()) {
                 warnings.add(place + "the PNG is incomplete, so browsers may not show it; replace it");
             }
         } catch (IllegalArgumentException e) {
             complaints.add(place + e.getMessage());
         }
+    }
+
+    /** The name of an image file is relative to the file that contains it. */
+    private Object withImage(SettingKey key, Object value) {
+        return key.image().isPresent() && value instanceof String name && IconText.isFileName(name)
+                ? key.image().get().read(Path.of(currentFile).resolveSibling(name))
+                : value;
     }
 
     /** Seats and sessions need an explicit threshold; for lost hosts and stopped schedules it defaults to 0. */

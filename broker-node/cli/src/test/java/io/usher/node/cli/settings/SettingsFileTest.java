@@ -82,7 +82,7 @@ class SettingsFileTest {
                 "pools:\\n a:\\n  description: Note: old|3: invalid YAML: unexpected colon; put a value",
                 "pools:\\n a:\\n  description: a\u001bb|3: invalid YAML: the character U+001B is not allowed",
                 "pools: {a: {\"x\\e[31m\": 1}}|1: pools.a: unknown setting x<U+001B>[31m",
-                "resources: {a: {icon: writer.png}}|set a PNG file with 'usher resource update NAME --icon FILE'",
+                "resources: {a: {icon: writer.png}}|writer.png does not exist",
                 "resources: {a: {pools: [{b: c}]}}|1: resources.a.pools: expected a list",
                 "{\"pools\": {\"a\": {},\\n\"a\": {}}}|2: a: is given twice",
                 "pools: {a: {}}\\n---\\npools: {a: {}}|3: pools/a is already given at site.yaml:1",

@@ -3,13 +3,12 @@ import { ask } from "./api.js";
 import { Objection, offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, renew } from "./dom.js";
 import { valuesOf } from "./fields.js";
+import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { option, optional } from "./shell.js";
-import { base64 } from "./words.js";
 
 /** @typedef {{ title: string, logo: string, color: string, signInNotice: string, helpDesk: string }} Branding */
 /** @typedef {Branding & { file: File | "" }} Values logo is "current", "file" or empty */
 
-const MAX_LOGO_KIB = 64;
 const COLOR = /^#[0-9a-f]{6}$/i;
 
 /** @type {[keyof Branding, string][]} The option of 'usher branding update' for each field. */
@@ -69,7 +68,7 @@ function fieldsOf({ title, logo, color, signInNotice, helpDesk }) {
       choices: [...logo ? [["current", "Current logo"]] : [], ["", "None"], ["file", "Upload a file"]]
     },
     {
-      name: "file", label: `PNG file (up to ${MAX_LOGO_KIB} KiB)`, kind: "png",
+      name: "file", label: "Image file (PNG or JPEG)", kind: "file", accept: IMAGE_TYPES,
       when: (/** @type {Values} */ values) => values.logo === "file"
     },
     { name: "color", label: "Colour", value: color, longest: 7, isOptional: true, hint: "Such as #0b5394." },
@@ -93,10 +92,7 @@ async function logoOf({ logo, file }, branding) {
   if (logo !== "file" || !file) {
     return logo === "current" ? branding.logo : "";
   }
-  if (file.size > MAX_LOGO_KIB * 1024) {
-    throw new Objection(`the logo is too large (${Math.ceil(file.size / 1024)} KiB); the limit is ${MAX_LOGO_KIB} KiB`);
-  }
-  return `data:image/png;base64,${base64(new Uint8Array(await file.arrayBuffer()))}`;
+  return pngDataUrl(file, "logo");
 }
 
 /**
@@ -107,10 +103,14 @@ async function logoOf({ logo, file }, branding) {
 function attachPreview(form, branding, values) {
   const place = element("div", { role: "group", "aria-label": "Preview" }, preview(branding));
   form.querySelector("fieldset")?.after(place);
+  let edits = 0;
   form.addEventListener("input", async () => {
+    const edit = ++edits;
     // The verdict says what is wrong with the file.
     const logo = await logoOf(values(), branding).catch(() => "");
-    renew(place, preview({ ...values(), logo }));
+    if (edit === edits) {
+      renew(place, preview({ ...values(), logo }));
+    }
   });
 }
 
