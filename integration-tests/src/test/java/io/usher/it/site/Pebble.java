@@ -87,10 +87,14 @@ final class Pebble implements AutoCloseable {
 
     /** The options of a setup command that make it order here, and never from a real CA. */
     String options() {
-        return " --acme --acme-directory https://" + api + "/dir --acme-ca " + apiAuthority();
+        return " --acme --acme-directory " + directory() + " --acme-ca " + apiAuthority();
     }
 
-    private Path apiAuthority() {
+    String directory() {
+        return "https://" + api + "/dir";
+    }
+
+    Path apiAuthority() {
         return folder.resolve("api-ca.crt");
     }
 

@@ -9,10 +9,12 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,10 +26,83 @@ import javax.net.ssl.SSLSocket;
 record PortalCertificateChecks(SetUpSite site, Path folder) {
     private static final String SHARED_NAME = "desk.example";
     private static final String OWN_NAME = "own.example";
+    private static final String UPLOADED_NAME = "desk.example.net";
+    private static final String ORDERED_NAME = "ordered.example";
     private static final Duration LIFETIME = Duration.ofSeconds(30);
 
     /** What a browser sees. */
     private record Visit(X509Certificate certificate, String response) {}
+
+    /** Before a gateway has ACME settings of its own. */
+    void allPortalsFollowTheSite() throws Exception {
+        site.addBrokers();
+        Path process = site.machine("m2").root().resolve("programs/usher-gateway.service.pid");
+        String before = Files.readString(process);
+        site.usher("site install-certificate " + pfxIn(folder) + " --name " + ORDERED_NAME);
+        try (Pebble pebble = new Pebble(Files.createDirectory(folder.resolve("pebble")))) {
+            assertThat(visit("m1", UPLOADED_NAME, folder.resolve("root.crt")).certificate())
+                    .isEqualTo(visit("m2", UPLOADED_NAME, folder.resolve("root.crt")).certificate());
+
+            pebble.start(portal("m2"), Duration.ofDays(90));
+            site.usher("site config set portal.acme.directory=" + pebble.directory());
+            aGatewaysOwnCertificateComesFirst();
+            awaitOutput("cluster status", "TLS with the CA failed");
+            site.awaitPortal("m2");
+
+            site.usher("site config set --from-file portal.acme.ca=" + pebble.apiAuthority() + " portal.names="
+                    + ORDERED_NAME + " --unset portal.certificate --unset portal.key");
+            for (String machine : List.of("m1", "m2")) {
+                assertThat(visit(machine, ORDERED_NAME, pebble.root()).response())
+                        .contains("strict-transport-security");
+                assertThat(gatewayFile(machine, "portal-site.pem")).doesNotExist();
+                site.awaitPortal(machine);
+            }
+            assertThat(process).hasContent(before);
+        } finally {
+            site.usher("site config unset portal");
+        }
+    }
+
+    private void aGatewaysOwnCertificateComesFirst() throws Exception {
+        Path own = Files.createDirectory(folder.resolve("own"));
+        Machine m1 = site.machine("m1");
+        try {
+            m1.usher("gateway install-certificate " + pfxIn(own) + " --root " + m1.root());
+
+            assertThat(visit("m1", UPLOADED_NAME, own.resolve("root.crt")).response())
+                    .startsWith("HTTP/1.1");
+            awaitOutput("site config show portal -o json", "STATE_OVERRIDDEN");
+        } finally {
+            Files.deleteIfExists(gatewayFile("m1", "portal-installed.pem"));
+            site.usher("security update --portal-url=");
+        }
+    }
+
+    /** Makes a PFX file from a new CA, root.crt, and returns the arguments that install it. */
+    private static String pfxIn(Path directory) throws Exception {
+        Authority authority = Authority.create("Corp CA", Instant.now(), Duration.ofDays(99));
+        X509Certificate root = authority.credentials().certificate();
+        PemFiles.writeCertificate(directory.resolve("root.crt"), root);
+        Holder holder = new Holder("portal", List.of(), List.of(UPLOADED_NAME, "192.0.2.1"));
+        var own = authority.issue(holder, Purpose.SERVER, Instant.now(), Duration.ofDays(90));
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("portal", own.key(), "secret".toCharArray(), new X509Certificate[] {own.certificate(), root});
+        try (OutputStream file = Files.newOutputStream(directory.resolve("portal.pfx"))) {
+            store.store(file, "secret".toCharArray());
+        }
+        return directory.resolve("portal.pfx") + " --name " + UPLOADED_NAME + " --password-file "
+                + Files.writeString(directory.resolve("password.txt"), "secret\n");
+    }
+
+    private Path gatewayFile(String machine, String name) throws IOException {
+        return site.machine(machine).root().resolve("var/lib/usher-gateway").resolve(name);
+    }
+
+    private void awaitOutput(String command, String text) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(site.usher(command)).contains(text));
+    }
 
     /** All validations arrive at m2. */
     void gatewaysOrderAndRenew() throws Exception {
@@ -69,7 +144,7 @@ record PortalCertificateChecks(SetUpSite site, Path folder) {
         Path root = folder.resolve("corp.crt");
         PemFiles.writeCertificate(root, authority.credentials().certificate());
         Machine m1 = site.machine("m1");
-        Path installed = m1.root().resolve("var/lib/usher-gateway/portal-installed.pem");
+        Path installed = gatewayFile("m1", "portal-installed.pem");
         Path process = m1.root().resolve("programs/usher-gateway.service.pid");
         String before = Files.readString(process);
         String install = "gateway install-certificate " + folder.resolve("own.crt") + " " + folder.resolve("own.key")

@@ -90,7 +90,7 @@ public final class Pkcs12 {
             }
         }
         if (keys != 1) {
-            throw new GeneralSecurityException("expected one private key in " + name + ", found " + keys
+            throw new GeneralSecurityException("expected one encrypted private key in " + name + ", found " + keys
                     + "; export the portal's certificate with its private key");
         }
         return pem.toString();

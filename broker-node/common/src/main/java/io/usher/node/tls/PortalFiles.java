@@ -13,6 +13,16 @@ public record PortalFiles(Path directory) {
         return directory.resolve("portal-installed.pem");
     }
 
+    /** A copy of the one in the site's configuration, so that it is served before a broker answers. */
+    public Path ofSite() {
+        return directory.resolve("portal-site.pem");
+    }
+
+    /** A copy of the CA certificates for the site's ACME directory. */
+    public Path acmeAuthorityOfSite() {
+        return directory.resolve("portal-site-acme-ca.crt");
+    }
+
     /** What an ACME CA issued. */
     public Path acme() {
         return directory.resolve("portal-acme.pem");

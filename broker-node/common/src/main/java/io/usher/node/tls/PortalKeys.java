@@ -20,9 +20,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a portal's certificate by the name that the client asks for: the installed one, else the one from ACME, else
- * the one of the site's shared address, else the gateway's own. So addresses that worked before there was a trusted
- * certificate keep working. Files may appear, change and disappear at any time. Thread-safe.
+ * Chooses a portal's certificate by the name that the client asks for: the installed one, else the site's, else the one
+ * from ACME, else the one of the site's shared address, else the gateway's own. So addresses that worked before there
+ * was a trusted certificate keep working. Files may appear, change and disappear at any time. Thread-safe.
  */
 public final class PortalKeys extends X509ExtendedKeyManager {
 
@@ -57,18 +57,27 @@ public final class PortalKeys extends X509ExtendedKeyManager {
             X509ExtendedKeyManager own,
             Supplier<Optional<ServerCertificate>> shared,
             boolean isAtSharedAddress) {
-        List<Path> preferred = List.of(files.installed(), files.acme());
+        List<Path> preferred = List.of(files.installed(), files.ofSite(), files.acme());
         PortalKeys keys = new PortalKeys(own, preferred, shared, isAtSharedAddress);
         for (Path file : preferred) {
             WatchedFiles.followOptional(keys, file, (user, contents) -> {
                 if (contents.get(0).length == 0) {
                     user.trusted.remove(file.toString());
                 } else {
-                    user.trusted.put(file.toString(), ServerCertificate.of(file, contents.get(0)));
+                    ServerCertificate found = ServerCertificate.of(file, contents.get(0));
+                    user.trusted.put(file.toString(), file.equals(files.ofSite()) ? withoutAddresses(found) : found);
                 }
             });
         }
         return keys;
+    }
+
+    /** One IP address in the site's certificate would replace every gateway's own certificate at its address. */
+    private static ServerCertificate withoutAddresses(ServerCertificate certificate) {
+        List<String> names = certificate.names().stream()
+                .filter(name -> !InetAddresses.isInetAddress(name))
+                .toList();
+        return new ServerCertificate(certificate.chain(), certificate.key(), names);
     }
 
     /** Whether clients that ask for this host get an installed or ACME certificate. */
