@@ -5,6 +5,7 @@ import { ADMINISTRATION } from "./administration-stories.mjs";
 import { newPage, withBrowser } from "./browser.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
+import { UPLOADS } from "./upload-stories.mjs";
 
 const [address, backupFile] = process.argv.slice(2);
 const site = new Site(address);
@@ -192,7 +193,7 @@ async function theBrandingIsPreviewedAndSaved(page) {
   const buffer = await page.screenshot({ clip: { x: 40, y: 12, width: 96, height: 32 } });
   const logo = `data:image/png;base64,${buffer.toString("base64")}`;
   const upload = (contents) =>
-    page.getByLabel("PNG file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer: contents });
+    page.getByLabel("Image file").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer: contents });
   await visit(page, "Branding");
   await button(page, "Edit branding").click();
   await page.getByLabel("Name").fill("<b>Acme</b>");
@@ -200,7 +201,7 @@ async function theBrandingIsPreviewedAndSaved(page) {
   await page.getByLabel("Sign-in notice").fill("For staff only.\nUse is recorded.");
   await page.getByRole("combobox", { name: "Logo" }).selectOption("Upload a file");
   await upload(Buffer.alloc(65 << 10));
-  await dialog(page).getByText("The logo is too large (65 KiB)").waitFor();
+  await dialog(page).getByText("The file is not a PNG or JPEG image").waitFor();
   await upload(buffer);
   await dialog(page).locator(`img[src="${logo}"]`).waitFor();
   await dialog(page).getByRole("group", { name: "Preview" }).getByText("<b>Acme</b>").waitFor();
@@ -239,7 +240,7 @@ await withBrowser(async (browser) => {
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
-    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION
+    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION, ...UPLOADS
   ]) {
     await story(page, site).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

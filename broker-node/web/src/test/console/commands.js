@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { cancelWait, disconnect, end, logOff, logOffHost, message, reset, restart } from "./assist.js";
 import { undo } from "./audit.js";
 import { editBranding } from "./branding.js";
+import { certificateFiles } from "./certificate-cases.js";
 import { promote } from "./brokers.js";
 import { CALLS, ROLES } from "./contract.js";
 import { drain, newPool, open, removeHost } from "./drain.js";
@@ -23,6 +24,7 @@ import { edit, publish, withdraw } from "./publish.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { editSchedule } from "./schedule-form.js";
 import { commandLine } from "./shell.js";
+import { uploadCertificate } from "./portal-certificate.js";
 import { resetFactors } from "./second-factor.js";
 import { signOut, unlock } from "./sign-ins.js";
 
@@ -146,6 +148,7 @@ const FORMS = [
   [signOut("-alice")],
   [resetFactors("-alice", "https://desk.example/")],
   ...await moreForms(),
+  [uploadCertificate(), { ...certificateFiles(), names: "desk.example, other.example" }],
   [promote("b2")]
 ];
 

@@ -132,6 +132,7 @@ class ConsoleCommandsTest {
                 .start();
         // The command runs in this process, which cannot change to the folder.
         return new String(shell.getInputStream().readAllBytes(), UTF_8)
+                .replace("\0./", "\0" + folder + "/")
                 .replace("=./", "=" + folder + "/")
                 .split("\0");
     }

@@ -121,6 +121,13 @@ class SecurityIT {
     }
 
     @Test
+    @Order(899)
+    void allPortalsFollowTheSitesNameAndCertificate(@TempDir Path folder) throws Exception {
+        assumeTrue(Pebble.isInstalled(), "there is no pebble");
+        new PortalCertificateChecks(site, folder).allPortalsFollowTheSite();
+    }
+
+    @Test
     @Order(900)
     void oneCommandInstallsAPortalCertificate(@TempDir Path folder) throws Exception {
         new PortalCertificateChecks(site, folder).oneCommandInstallsACertificate();

@@ -174,6 +174,7 @@ class ValidateOnlyTest {
         change("UpdateSecuritySettings", "security_settings { strict: true }");
         change("UpdateBranding", "branding { title: 'Example' }");
         change("UpdateSiteConfig", "changes { key: 'windows.domain' values: 'CORP' }");
+        change("InstallPortalCertificate", "files { content: '" + SampleCertificate.escapedPem() + "' }");
         api.broker.apply(
                 new RegisterGateway(new GatewayId("gw1"), new GatewayProfile("1", "", List.of(), List.of()), true));
         change("SetSharedAddress", "shared_address { load_balancer: 'desk.example.net' }");

@@ -16,6 +16,7 @@ import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.table.SiteTable;
+import io.usher.node.cli.security.SiteCertificateCommand;
 import io.usher.node.cli.siteconfig.SiteConfigCommand;
 import io.usher.node.cli.verb.PartialUpdate;
 import io.usher.proto.v1.ClientZone;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Option;
             SiteConfigCommand.class,
             SharedAddressCommands.Set.class,
             SharedAddressCommands.Remove.class,
+            SiteCertificateCommand.class,
             SiteUpgradeCommand.class,
             SettingsCommand.Export.class,
             SettingsCommand.Copy.class

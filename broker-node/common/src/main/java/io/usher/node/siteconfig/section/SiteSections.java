@@ -22,6 +22,7 @@ public final class SiteSections {
         all.add(new ExporterSection());
 
         // The portal
+        all.add(new PortalSection());
 
         // Notifications
         all.add(new MailSection());

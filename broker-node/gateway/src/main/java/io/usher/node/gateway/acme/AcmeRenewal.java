@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Orders the portal's certificate when there is none, and when the CA suggests it, or else after two thirds of its
  * lifetime. The portal serves meanwhile, and picks up the new file by itself.
  */
-public final class AcmeRenewal implements AutoCloseable {
+final class AcmeRenewal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeRenewal.class);
 
     /** Setup commands wait for the gateway to notice that they have ended the back-off. */
@@ -76,10 +76,11 @@ public final class AcmeRenewal implements AutoCloseable {
     }
 
     /** Starts in the background. The portal's port must be open already. */
-    public static AcmeRenewal start(AcmeState state, SiteChallenges challenges) {
+    static AcmeRenewal start(AcmeState state, SiteChallenges challenges, Duration delay) {
         AcmeOrder order = new AcmeOrder(state.settings(), state.files().acmeAccountKey(), challenges);
         AcmeRenewal renewal = new AcmeRenewal(state, order, InstantSource.system());
-        var unused = renewal.timer.scheduleWithFixedDelay(renewal::tick, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = renewal.timer.scheduleWithFixedDelay(
+                renewal::tick, delay.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
         return renewal;
     }
 

@@ -14,7 +14,8 @@ public final class CertificateMetrics {
     private final GaugeWithCallback failing;
 
     public CertificateMetrics(PortalFiles files) {
-        Map<String, Path> sources = Map.of("installed", files.installed(), "acme", files.acme());
+        Map<String, Path> sources =
+                Map.of("installed", files.installed(), "site", files.ofSite(), "acme", files.acme());
         expiry = GaugeWithCallback.builder()
                 .name("usher_portal_certificate_expiry_timestamp_seconds")
                 .help("When the portal's installed or ACME certificate expires, as Unix time.")

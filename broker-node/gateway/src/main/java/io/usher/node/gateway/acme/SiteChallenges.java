@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -44,6 +45,7 @@ public final class SiteChallenges implements AcmeResponder {
 
     private final SiteClient brokers;
     private final List<String> names;
+    private volatile List<String> namesOfSite = List.of();
 
     /** @param names of this portal. It answers for no others, so one portal cannot get a certificate for another's. */
     public SiteChallenges(SiteClient brokers, Collection<String> names) {
@@ -51,9 +53,14 @@ public final class SiteChallenges implements AcmeResponder {
         this.names = List.copyOf(names);
     }
 
+    /** Also answers for the names that an administrator has given to all portals. */
+    void setNamesOfSite(List<String> shared) {
+        namesOfSite = List.copyOf(shared);
+    }
+
     @Override
     public CompletionStage<Optional<SSLContext>> challenge(String name) {
-        if (names.stream().noneMatch(name::equalsIgnoreCase)) {
+        if (Stream.concat(names.stream(), namesOfSite.stream()).noneMatch(name::equalsIgnoreCase)) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         GetAcmeChallengeRequest request =

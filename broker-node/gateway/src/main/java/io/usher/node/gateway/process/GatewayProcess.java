@@ -8,9 +8,9 @@ import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionRequests;
-import io.usher.node.gateway.acme.AcmeRenewal;
 import io.usher.node.gateway.acme.CertificateMetrics;
 import io.usher.node.gateway.acme.SiteChallenges;
+import io.usher.node.gateway.acme.TrustedCertificates;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.config.PublishedPort;
@@ -26,7 +26,9 @@ import io.usher.node.rdp.Direction;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
 import io.usher.node.rdp.Router;
+import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.telemetry.BuildVersion;
+import io.usher.node.tls.PortalFiles;
 import io.usher.node.web.MonitoringPort;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.node.wire.ServiceManager;
@@ -78,7 +80,7 @@ public final class GatewayProcess implements AutoCloseable {
     private final List<GatewayMetrics.Port> measured = new ArrayList<>();
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private Optional<Portal> portal = Optional.empty();
-    private Optional<AcmeRenewal> acme = Optional.empty();
+    private Optional<TrustedCertificates> trusted = Optional.empty();
     private Optional<MonitoringPort> monitoring = Optional.empty();
     private Optional<GatewayReports> reports = Optional.empty();
     private Optional<SharedAddressFollower> sharedAddress = Optional.empty();
@@ -107,7 +109,7 @@ public final class GatewayProcess implements AutoCloseable {
                 config.portal().filter(portal -> portal.listen().isWildcard()).isPresent());
         node.sharedAddress = node.portal.map(portal -> new SharedAddressFollower(node.client, portal.tls(), virtualIp));
         node.reports = Optional.of(new GatewayReports(
-                node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp, node.site)));
+                node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp, node.site, node.trusted)));
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
@@ -173,10 +175,12 @@ public final class GatewayProcess implements AutoCloseable {
                                 challenges,
                                 settings.tls().isPresent(),
                                 settings.proxies()::contains))));
-        settings.tls()
-                .flatMap(PortalConfig.Tls::trustedFiles)
-                .ifPresent(files -> new CertificateMetrics(files).register(registry));
-        acme = settings.tls().flatMap(PortalConfig.Tls::acmeState).map(state -> AcmeRenewal.start(state, challenges));
+        Optional<PortalFiles> files = settings.tls().flatMap(PortalConfig.Tls::trustedFiles);
+        files.ifPresent(found -> new CertificateMetrics(found).register(registry));
+        trusted = files.map(found ->
+                new TrustedCertificates(found, settings.tls().flatMap(PortalConfig.Tls::acmeState), challenges));
+        trusted.ifPresentOrElse(
+                found -> site.follow(new PortalSection(), found::apply), () -> site.overridden(new PortalSection()));
         LOG.info("the portal is at {}://{}/", settings.tls().isPresent() ? "https" : "http", settings.listen());
     }
 
@@ -212,7 +216,7 @@ public final class GatewayProcess implements AutoCloseable {
         site.close();
         monitoring.ifPresent(MonitoringPort::close);
         sharedAddress.ifPresent(SharedAddressFollower::close);
-        acme.ifPresent(AcmeRenewal::close);
+        trusted.ifPresent(TrustedCertificates::close);
         listeners.forEach(RdpListener::close);
         portal.ifPresent(Portal::close);
         agentless.close();

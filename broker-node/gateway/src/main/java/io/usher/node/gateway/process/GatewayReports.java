@@ -42,7 +42,7 @@ final class GatewayReports implements AutoCloseable {
     GatewayReports(SiteClient client, GatewayDescription description) {
         this.client = client;
         this.description = description;
-        this.reportedSections = description.site().statuses();
+        this.reportedSections = description.sections();
         this.repeated =
                 timer.scheduleAtFixedRate(() -> report(false, INTERVAL), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         var unused = timer.scheduleWithFixedDelay(this::reportChange, 1, 1, TimeUnit.SECONDS);

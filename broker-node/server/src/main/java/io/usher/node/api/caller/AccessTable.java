@@ -137,6 +137,7 @@ public final class AccessTable {
         rows(SiteServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateSite", "UpgradeSite", "UpdateSecuritySettings");
         rows(SiteConfigServiceGrpc.SERVICE_NAME, READERS, "GetSiteConfig");
         rows(SiteConfigServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "UpdateSiteConfig", "TestSiteConfig");
+        rows(SiteConfigServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "InstallPortalCertificate");
         // Each change also needs its own role.
         rows(SettingsServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ChangeSettings");
         rows(BrokerServiceGrpc.SERVICE_NAME, READERS, "GetBroker", "ListBrokers", "WatchBrokers");

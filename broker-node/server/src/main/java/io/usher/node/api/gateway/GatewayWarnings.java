@@ -50,7 +50,9 @@ public final class GatewayWarnings {
         };
         String advice = switch (certificate.use()) {
             case CLIENT, PORTAL -> "replace it, or if Usher renews it, see the gateway's log";
-            case INSTALLED -> "replace it with 'usher gateway install-certificate'";
+            case INSTALLED ->
+                "replace it with 'usher gateway install-certificate', or the site's with 'usher site"
+                        + " install-certificate'";
             case ACME -> "see the gateway's log for why it is not renewed";
         };
         return "the " + kind + " certificate of gateway " + gateway.id()

@@ -19,6 +19,8 @@ import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.proto.v1.GetSiteConfigRequest;
 import io.usher.proto.v1.GetSiteConfigResponse;
+import io.usher.proto.v1.InstallPortalCertificateRequest;
+import io.usher.proto.v1.InstallPortalCertificateResponse;
 import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.SiteConfigSection;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
@@ -100,6 +102,12 @@ public final class SiteConfigGrpc extends SiteConfigServiceGrpc.SiteConfigServic
     @Override
     public void updateSiteConfig(UpdateSiteConfigRequest request, StreamObserver<UpdateSiteConfigResponse> observer) {
         calls.answer(request, observer, call -> updates().run(call, request));
+    }
+
+    @Override
+    public void installPortalCertificate(
+            InstallPortalCertificateRequest request, StreamObserver<InstallPortalCertificateResponse> observer) {
+        calls.answer(request, observer, call -> new CertificateUpload(updates(), call, request).run());
     }
 
     @Override

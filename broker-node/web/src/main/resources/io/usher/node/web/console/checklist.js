@@ -5,6 +5,7 @@ import { may } from "./caller.js";
 import { editSection, isConfigured, readSections } from "./config-form.js";
 import { offer } from "./dialog.js";
 import { actions, element, remark, state } from "./dom.js";
+import { uploadCertificate } from "./portal-certificate.js";
 import { editSecondFactor, setAddress } from "./site-forms.js";
 
 /**
@@ -88,7 +89,7 @@ function steps(setup, status) {
     step("Address", done.address, "Give users one address for all gateways.",
       [form("Name the portal", "portal.names"), offer("Set the shared address", setAddress(status.sharedAddress))]),
     step("Certificate", done.certificate, "Browsers warn until the portal has a certificate that they trust.",
-      form("Add a certificate", "portal.certificate")),
+      [offer("Upload certificate", uploadCertificate()), form("Use ACME", "portal.acme.directory")]),
     step("Directory", done.directory, "Until then, users sign in with their accounts on the hosts.",
       [form("Connect a directory", "sign-in.directory."), form("Use OpenID Connect", "sign-in.oidc.")]),
     step("Second factor", done.secondFactor, "Keep a stolen password from opening a desktop.",

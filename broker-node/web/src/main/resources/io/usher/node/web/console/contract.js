@@ -66,6 +66,7 @@ export const ROLES = {
   "SiteService/UpdateSecuritySettings": ["ROLE_ADMIN"],
   "SiteService/UpdateBranding": ["ROLE_ADMIN"],
   "SiteConfigService/UpdateSiteConfig": ["ROLE_ADMIN"],
+  "SiteConfigService/InstallPortalCertificate": ["ROLE_ADMIN"],
   "SiteConfigService/TestSiteConfig": ["ROLE_ADMIN"],
   "SharedAddressService/SetSharedAddress": ["ROLE_ADMIN"],
   "SharedAddressService/RemoveSharedAddress": ["ROLE_ADMIN"],
@@ -272,6 +273,9 @@ export const MESSAGES = {
   "HostIdentity": {"certificateSha256": "text", "nla": "flag"},
   "HostSample": {"count": "number", "hosts": "text[]"},
   "HostTrust": {"trusted": "HostIdentity", "proof": "text", "presented": "HostIdentity", "changed": "flag"},
+  "InstallPortalCertificateResponse": {
+    "header": "ResponseHeader", "dnsNames": "text[]", "expireTime": "time", "notes": "text[]",
+  },
   "InstalledApplication": {
     "id": "text", "displayName": "text", "commandLine": "text", "iconHost": "text", "missingHosts": "HostSample",
   },

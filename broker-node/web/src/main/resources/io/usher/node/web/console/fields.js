@@ -83,7 +83,6 @@ function controlOf(field, value, identity) {
       choices.map(([one, text]) => element("label", null,
         element("input", { type: "checkbox", value: one, checked: value.includes(one) }), text)));
     case "number": return element("input", { ...attributes, type: "number", min: least, value });
-    case "png": return element("input", { ...attributes, type: "file", accept: "image/png" });
     case "file": return element("input", { ...attributes, type: "file", accept });
     // Browsers ignore "off" here, and would fill in the administrator's own password.
     case "password": return element("input", { ...attributes, type: kind, autocomplete: "new-password" });

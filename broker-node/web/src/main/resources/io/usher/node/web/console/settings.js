@@ -5,6 +5,7 @@ import { offer } from "./dialog.js";
 import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
 import { summaryOf } from "./form.js";
 import { withMenu } from "./menu.js";
+import { uploadCertificate } from "./portal-certificate.js";
 import { editSecondFactor, editSecurity, editSite, removeAddress, setAddress } from "./site-forms.js";
 import { many, sentence } from "./words.js";
 
@@ -53,7 +54,7 @@ function sectionCard(section) {
   const isSet = isConfigured(section);
   const note = (/** @type {string} */ level, /** @type {string} */ text) => element("p", null, state(level, text));
   return card(section.title,
-    actions(withMenu(
+    actions(section.id === "portal" && offer("Upload certificate", uploadCertificate()), withMenu(
       [offer(isSet ? "Edit" : "Set up", editSection(section)), isSet && offer("Remove", removeSection(section))])),
     section.machines.map((one) => note(one.state === "STATE_FAILED" ? "bad" : "warning", machineNote(one))),
     section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
