@@ -61,7 +61,7 @@ async function aWindowsHostIsAddedMovedAndAssigned(page, site) {
   await act(page, "Delete pool tuned");
   await confirm(page, "Delete");
   await row(page, "tuned").waitFor({ state: "hidden" });
-  await visit(page, "Dedicated desktops");
+  await visit(page, "Dedicated hosts");
   await act(page, "Assign a host");
   await fill(page, { "Host ID": "win1", "User name": "walter" });
   await confirm(page, "Assign");

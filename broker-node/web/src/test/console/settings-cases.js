@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { rootCertificates } from "node:tls";
+import { progress } from "./checklist.js";
 import { editSection, removeSection } from "./config-form.js";
 import { defaults } from "./fields.js";
 import { deleteFolder, editFolder, newFolder } from "./folder-form.js";
@@ -124,3 +125,14 @@ await assert.rejects(request(editSection(directory), prefixed(LDAP, { ca: CA }))
 for (const [id, name] of [["desktop", "Office desktop"], ["time-sheets", "Time sheets"]]) {
   assert.equal((await request(publish(site), { id, pool: "pools/office" })).resource.displayName, name);
 }
+await assert.rejects(request(publish(site), { id: "pay", groups: "hr", hasRules: true }), /enter a rule/);
+
+const portal = (kind) => ({ portalAddress: "0.0.0.0:443", certificates: [{ kind }] });
+const done = (setup, backups = {}) => Object.entries(progress(
+  { sections: [], securitySettings: {}, gateways: [], ...setup }, { sharedAddress: {}, brokers: [{ backups }] }
+)).filter(([, isDone]) => isDone).map(([step]) => step);
+assert.deepEqual(done({ gateways: [portal("KIND_ACME"), portal("KIND_PORTAL")] }, { scheduled: true, count: 0 }), []);
+assert.deepEqual(done({ gateways: [portal("KIND_ACME"), portal("KIND_INSTALLED")] }, { scheduled: true, count: 1 }),
+  ["address", "certificate", "backup"]);
+assert.deepEqual(done({ sections: [section("portal", { names: ["a.test"] }), { ...section(LDAP), machines: [{}] }] }),
+  ["address", "directory"], "a directory in a gateway's file counts");

@@ -74,6 +74,10 @@ export function access(filter) {
       ...rules.fields
     ],
     edits: (values) => {
+      // Groups that were entered before the box was ticked no longer count.
+      if (values.hasRules && !values.filterRules && values.defaultEffect === ALLOW) {
+        throw new Objection("enter a rule, or clear “Restrict by user, network, device or time”", "notice");
+      }
       if (values.hasRules) {
         return rules.edits(values);
       }

@@ -10,7 +10,7 @@ import { editSecondFactor, setAddress } from "./site-forms.js";
 
 /**
  * @typedef {{ siteId: string, hasQuorum: boolean, featureLevel: number, sharedAddress: import("./settings.js").Address,
- *   brokers: { backups: { scheduled: boolean } }[] }} Status
+ *   brokers: { backups: { scheduled: boolean, count: number } }[] }} Status
  */
 /**
  * @typedef {{ sections: import("./config-form.js").Section[], securitySettings: { secondFactorRequired: boolean },
@@ -54,7 +54,7 @@ export function progress({ sections, securitySettings, gateways }, { sharedAddre
     directory: sections.some((section) => ["sign-in.directory", "sign-in.oidc"].includes(section.id)
       && (isConfigured(section) || section.machines.length > 0)),
     secondFactor: securitySettings.secondFactorRequired,
-    backup: brokers.some(({ backups }) => backups.scheduled)
+    backup: brokers.some(({ backups }) => backups.scheduled && backups.count > 0)
   };
 }
 

@@ -16,7 +16,7 @@ import { id, sentence } from "./words.js";
 /** @typedef {{ machine: string, state: string, detail: string }} Machine */
 /**
  * @typedef {{ id: string, title: string, help: string, settings: Setting[], testable: boolean, testsUser: boolean,
- *   machines: Machine[], etag: string }} Section
+ *   machines: Machine[], etag: string, catalog?: Section[] }} Section
  */
 /** @typedef {import("./fields.js").Values} Values */
 /** @typedef {import("./api.js").Failure} Failure */
@@ -27,7 +27,8 @@ import { id, sentence } from "./words.js";
  */
 export function readSections() {
   return ask("SiteConfigService/GetSiteConfig").then(
-    ({ config: { sections, etag } }) => sections.map((/** @type {Section} */ section) => ({ ...section, etag })),
+    ({ config: { sections, etag } }) =>
+      sections.map((/** @type {Section} */ section) => ({ ...section, etag, catalog: sections })),
     (failure) => failure.code === "unimplemented" ? [] : Promise.reject(failure));
 }
 
@@ -47,7 +48,8 @@ export function isConfigured({ settings }) {
  * @param {{ title?: string, verb?: string, values?: Values }} more values are proposals, by key
  */
 export function editSection(section, { title = section.title, verb = "Save", values: proposed = {} } = {}) {
-  const { fields: own, edits } = partOf({}, section.settings.map((setting) => settingPart(setting)));
+  const { fields: own, edits } = partOf({},
+    section.settings.map((setting) => settingPart({ ...setting, help: withLabels(section, setting.help) })));
   const changes = async (/** @type {Values} */ values) => {
     const changed = await jsonOf(edits(values));
     requireSecrets(section, changed);
@@ -75,7 +77,8 @@ export function editSection(section, { title = section.title, verb = "Save", val
       "site", "config", "set", ...optionsOf(edits(values)), values.skipTest && "--skip-test",
       values.lockout && "--allow-lockout", optional("etag", section.etag)
     ],
-    check: async (/** @type {Values} */ values) => values.skipTest ? undefined : test.require()
+    check: async (/** @type {Values} */ values) =>
+      values.skipTest || isEmptyAfter(section, await jsonOf(edits(values))) ? undefined : test.require()
   };
 }
 
@@ -114,7 +117,7 @@ function guarded(section) {
       return labelled(section, failure);
     },
     warnings: (/** @type {Values} */ values, /** @type {{ warnings: string[] }} */ { warnings }) => [
-      ...warnings.map(sentence),
+      ...warnings.map((text) => sentence(withLabels(section, text))),
       ...section.machines.filter(({ state }) => state === "STATE_OVERRIDDEN").map(machineNote)
     ]
   };
@@ -125,11 +128,30 @@ function guarded(section) {
  * @param {Section} section
  * @param {Failure} failure
  */
-function labelled({ settings }, { violations, message }) {
-  const labels = new Map(settings.map(({ key, label }) => [key, `“${label}”`]));
+function labelled(section, { violations, message }) {
   const faults = violations.map(({ field, description }) =>
-    labels.has(field) && !description.startsWith(field) ? `${field}: ${description}` : description);
-  return (faults.join("; ") || message).replace(/[a-z-]+(?:\.[a-z-]+)+/g, (key) => labels.get(key) ?? key);
+    section.settings.some(({ key }) => key === field) ? `${field}: ${description}` : description);
+  return withLabels(section, faults.join("; ") || message);
+}
+
+/**
+ * @param {Section} section
+ * @param {string} text may name keys, also of other sections
+ */
+function withLabels({ catalog = [] }, text) {
+  return text.replace(/[a-z-]+(?:\.[a-z-]+)+/g, (word) => {
+    const setting = catalog.flatMap(({ settings }) => settings).find(({ key }) => key === word);
+    return setting ? `“${setting.label}”` : word;
+  });
+}
+
+/**
+ * Whether a change leaves nothing to test.
+ * @param {Section} section
+ * @param {Values} changed by key
+ */
+function isEmptyAfter({ settings }, changed) {
+  return settings.every(({ key, isSet }) => key in changed ? changed[key].length === 0 : !isSet);
 }
 
 /**

@@ -37,7 +37,7 @@ export function show({ bindings, nextPageToken }, { pools }, choice) {
   const dedicated = pools.filter(isDedicated);
   const buttons = offers("BindingService/DeleteBinding", (binding) => offer("Release", releaseHost(binding)));
   return [
-    heading("Dedicated desktops", dedicated.length > 0 && offer("Assign a host", assignOwner(dedicated), "primary")),
+    heading("Dedicated hosts", dedicated.length > 0 && offer("Assign a host", assignOwner(dedicated), "primary")),
     remark(dedicated.length > 0
       ? "A user without a host gets a free one at first use, and keeps it."
       : ["To give each user a host of their own, set “Dedicated hosts” for one of the ",

@@ -54,13 +54,14 @@ function sectionCard(section) {
   const isSet = isConfigured(section);
   const note = (/** @type {string} */ level, /** @type {string} */ text) => element("p", null, state(level, text));
   return card(section.title,
-    actions(section.id === "portal" && offer("Upload certificate", uploadCertificate()), withMenu(
+    actions(withMenu(
       [offer(isSet ? "Edit" : "Set up", editSection(section)), isSet && offer("Remove", removeSection(section))])),
     section.machines.map((one) => note(one.state === "STATE_FAILED" ? "bad" : "warning", machineNote(one))),
     section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
     isSet
       ? facts(section.settings.filter((one) => one.isSet).map((one) => [one.label, valueText(one)]))
-      : remark(section.help));
+      : remark(section.help),
+    section.id === "portal" && actions(offer("Upload certificate", uploadCertificate())));
 }
 
 /** @param {import("./config-form.js").Setting} setting */
