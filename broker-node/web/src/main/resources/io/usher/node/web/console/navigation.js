@@ -37,7 +37,7 @@ const GROUPS = {
   Desktops: {
     hosts: { label: "Hosts", page: hosts },
     pools: { label: "Pools", page: poolSettings },
-    owners: { label: "Dedicated desktops", page: owners },
+    owners: { label: "Dedicated hosts", page: owners },
     published: { label: "Published", page: resources },
     schedules: { label: "Schedules", page: schedules }
   },
