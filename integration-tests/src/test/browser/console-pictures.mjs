@@ -54,11 +54,14 @@ await withBrowser(async (browser) => {
   // Where it is early afternoon now.
   const behind = (new Date().getUTCHours() + 22) % 24 - 12;
   const page = await newPage(browser,
-    { timezoneId: `Etc/GMT${behind < 0 ? "" : "+"}${behind}`, viewport: { width: 1280, height: 900 } });
+    { timezoneId: `Etc/GMT${behind < 0 ? "" : "+"}${behind}`, viewport: { width: 1280, height: 1020 } });
   await page.route("**/GetLoadHistory", (route) => route.fulfill({ json: workingDay() }));
   await page.goto(address);
+  await act(page, "Dismiss");
+  await page.getByText("Finish setting up").waitFor({ state: "hidden" });
   await page.locator("canvas").nth(2).waitFor();
   await page.screenshot({ path: join(folder, "console.png") });
+  await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(`${address}#find=zoe.martin`);
   await page.getByText("Why no session?").waitFor();
   await page.screenshot({ path: join(folder, "console-user.png"), fullPage: true });

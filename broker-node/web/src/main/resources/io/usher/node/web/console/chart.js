@@ -60,7 +60,7 @@ async function paint(place, wanted) {
   const plot = new Plot({ ...size(), ...options(wanted, Plot) },
     [wanted.times, ...wanted.series.map(({ values }) => values)], place);
   const scheme = matchMedia("(prefers-color-scheme: dark)");
-  scheme.onchange = () => plot.redraw(false);
+  scheme.onchange = () => plot.redraw();
   // An element that leaves the page changes its size too.
   const observer = new ResizeObserver(() => place.isConnected ? plot.setSize(size()) : remove());
   const remove = () => {

@@ -80,7 +80,7 @@ function sharedAddress(address) {
   if (!address?.virtualIp) {
     return address?.loadBalancer
       ? element("p", null, "Users connect through the load balancer ", bdi(address.loadBalancer), ".")
-      : remark("The gateways share no address. Set one with 'usher site set-address'.");
+      : remark("The gateways share no address. An administrator can set one under Settings.");
   }
   const { virtualIp, holders, standbys } = address;
   const names = (/** @type {string[]} */ gateways) => gateways.map((name) => id(name)).join(", ") || "none";

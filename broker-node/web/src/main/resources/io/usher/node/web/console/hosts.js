@@ -10,6 +10,7 @@ import { addWindowsHost } from "./host-forms.js";
 import { logonTime, runningState } from "./host-health.js";
 import { cpu, memory, seats } from "./host-load.js";
 import { addMachine } from "./join.js";
+import { withMenu } from "./menu.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { logonButtons, remarked } from "./pools.js";
 import { isNotOn, powerState } from "./power.js";
@@ -33,7 +34,7 @@ const COLUMNS = [
   { head: "Sessions", order: "sessions", kind: "level", cell: seats },
   { head: "CPU", order: "cpu", kind: "number", cell: cpu },
   { head: "Memory", order: "memory", kind: "number", cell: memory },
-  { head: "Logon time", kind: "number", cell: logonTime }
+  { head: "Logon time", kind: "number wide", cell: logonTime }
 ];
 
 export async function read(choice, site, before) {
@@ -51,11 +52,12 @@ export function show({ listed, usage, history }, { pools }, choice) {
     .map((column) => ({ ...column, sort: column.order && sorting(column.order, choice) }));
   const buttons = offers("HostService/ControlHostLogons", (host) => hostButtons(host, pools));
   return [
-    heading(choice.pool ? `Pool ${choice.pool}` : "Hosts",
-      pool && [offer("Message", message({ pool: pool.name })), logonButtons(pool)],
-      pool && element("a", { class: "button", href: link({ view: "pools" }) }, "Settings"),
+    heading(choice.pool ? `Pool ${choice.pool}` : "Hosts", withMenu([
+      pool && [logonButtons(pool), offer("Message", message({ pool: pool.name }))],
       pools.length > 0 && offer("Add a Windows host", addWindowsHost(pool ? [pool] : pools)),
-      offer("Add a host", addMachine("host", pool ? [pool] : pools), "primary")),
+      offer("Add a host", addMachine("host", pool ? [pool] : pools), !pool && "primary"),
+      pool && element("a", { class: "button", href: link({ view: "pools" }) }, "Settings")
+    ], 2)),
     pool && element("p", { "data-key": "pool" }, remarked(pool), element("bdi", { class: "remark" }, pool.description)),
     history && historyCard(history),
     element("section", { class: "card", "aria-label": "Hosts", "data-key": "hosts" },

@@ -19,8 +19,8 @@ import * as roles from "./roles.js";
 import * as schedules from "./schedules.js";
 import * as sessions from "./sessions.js";
 import * as settings from "./settings.js";
-import * as users from "./users.js";
 import { symbol } from "./symbols.js";
+import * as users from "./users.js";
 
 /** @typedef {{ label: string, page: object, needs?: string }} Entry needs is a call that the page cannot do without */
 

@@ -38,7 +38,8 @@ function what({ kind }) {
 function why({ kind, detail, clientName, count: times }) {
   if (kind === "KIND_SHADOW") {
     const [mode, answer] = detail.split("-");
-    return [bdi(identityName(clientName) || "The help desk"), ` asked to ${mode === "view" ? "watch" : mode}: ${answer}`];
+    const helper = identityName(clientName) || "The help desk";
+    return [bdi(helper), ` asked to ${mode === "view" ? "watch" : mode}: ${answer}`];
   }
   return [spoken(detail) || "–", times > 1 && ` (${count(times)}×)`];
 }
