@@ -42,6 +42,7 @@
     <!-- What runs in a broker. -->
     <grpc.version>1.85.1</grpc.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jackson.version>2.23.0</jackson.version>
@@ -143,6 +144,12 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
+      </dependency>
+      <!-- The SMTP client of Jakarta Mail. -->
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>smtp</artifactId>
+        <version>${angus-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>

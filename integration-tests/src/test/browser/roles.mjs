@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { lookUpAUser } from "./auditor-steps.mjs";
 import { newPage, withBrowser } from "./browser.mjs";
+import { revokeACredential } from "./credential-steps.mjs";
 import { helpUsersToSignIn } from "./operator-steps.mjs";
 
 const [address, ...files] = process.argv.slice(2);
@@ -62,5 +63,6 @@ await withBrowser(async (browser) => {
   assert.deepEqual(await olga.getByLabel("Report").getByRole("option").allTextContents(),
     ["Totals by day", "Totals by resource", "Totals by host"]);
   await helpUsersToSignIn(olga, (method, request) => call(alice, method, request));
+  await revokeACredential(alice, (method, request) => call(alice, method, request));
   assert.deepEqual([...alice.faults, ...olga.faults], []);
 });

@@ -9,6 +9,7 @@ import { editBranding } from "./branding.js";
 import { certificateFiles } from "./certificate-cases.js";
 import { promote } from "./brokers.js";
 import { CALLS, ROLES } from "./contract.js";
+import { revokeCredential } from "./credentials.js";
 import { drain, newPool, open, removeHost } from "./drain.js";
 import { defaults } from "./fields.js";
 import { removeGateway } from "./gateways.js";
@@ -72,6 +73,7 @@ const FORMS = [
   [revoke({ name: `joinTokens/${next(1)}` })],
   [addMachine("host"), { pool: "first" }],
   [addMachine("gateway")],
+  [revokeCredential({ name: "credentials/siem" })],
   [addMachine("broker"), { uses: "2" }],
   [newPool(), { id: "cad", description: AWKWARD, method: "BALANCING_METHOD_DEPTH_FIRST", seats: "4" }],
   [message({ session: of("alice").name, user: "alice" }), { title: "@title", text: AWKWARD }],

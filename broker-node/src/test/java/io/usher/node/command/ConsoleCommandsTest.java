@@ -14,6 +14,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
+import io.usher.core.command.CreateCredential;
+import io.usher.core.model.security.CredentialId;
+import io.usher.core.model.security.Role;
 import io.usher.node.cli.Terminal;
 import io.usher.node.web.ConsoleFiles;
 import io.usher.proto.v1.Gateway;
@@ -22,6 +25,7 @@ import io.usher.proto.v1.RegisterGatewayRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,6 +85,8 @@ class ConsoleCommandsTest {
                         .concat(" --icon=code --rule=some:allow;group=staff")
                         .split(" "));
         usher(broker, "host add spare --pool=desks --agentless --machine=kvm:spare".split(" "));
+        broker.commit(new CreateCredential(
+                new CredentialId("siem"), Role.REPORTER, Duration.ofDays(1), "1".repeat(64), "a".repeat(64)));
         registerStoppedGateway(broker);
         return broker;
     }

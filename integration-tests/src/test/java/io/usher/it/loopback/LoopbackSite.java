@@ -11,7 +11,6 @@ import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.CheckedRun.Result;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
-import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Pool;
 import java.io.IOException;
@@ -33,7 +32,6 @@ final class LoopbackSite implements Fixture {
             """;
 
     private final Workspace workspace;
-    private final int webhookPort = FreePorts.next(1);
     private final TestCluster cluster;
     private final Path defaultSettings;
     private final UsherClient client;
@@ -44,11 +42,7 @@ final class LoopbackSite implements Fixture {
 
     LoopbackSite(Workspace workspace) throws IOException {
         this.workspace = workspace;
-        Path webhook =
-                Files.writeString(workspace.folder().resolve("webhook"), "http://127.0.0.1:" + webhookPort + "/hook\n");
-        cluster = workspace.start(TestCluster.aCluster()
-                .with("agents.ping-interval", "500ms")
-                .with("notifications.webhook", webhook.toString()));
+        cluster = workspace.start(TestCluster.aCluster().with("agents.ping-interval", "500ms"));
         defaultSettings = Files.writeString(workspace.folder().resolve("settings.yaml"), DEFAULT_SETTINGS);
         client = cluster.client();
         run = workspace.record(cluster);
@@ -88,11 +82,6 @@ final class LoopbackSite implements Fixture {
 
     long hostsUp() {
         return hosts().stream().filter(Farm::isUp).count();
-    }
-
-    /** The port on loopback to which the brokers send notifications. */
-    int webhookPort() {
-        return webhookPort;
     }
 
     /** The number of elections during the current story. */

@@ -15,6 +15,8 @@ import io.usher.proto.v1.Pool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The primary is killed when somebody has just been told, before it can write that down. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
@@ -36,17 +39,20 @@ class NotificationStories {
     private final List<String> ids = new CopyOnWriteArrayList<>();
     private final AtomicReference<Runnable> uponTheFirst = new AtomicReference<>(() -> {});
     private final HttpServer receiver;
+    private final MailSink relay = new MailSink();
 
     NotificationStories(LoopbackSite site) throws IOException {
         this.site = site;
-        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), site.webhookPort()), 0);
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", this::take);
         receiver.start();
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
         receiver.stop(0);
+        relay.close();
+        done(site.cluster(), site.cluster().awaitPrimary(), "site", "config", "unset", "mail", "webhook");
     }
 
     private void take(HttpExchange exchange) throws IOException {
@@ -57,7 +63,8 @@ class NotificationStories {
     }
 
     @Test
-    void isRaisedOnceAndToldAgainUnderTheSameId() {
+    void isRaisedOnceAndToldAgainUnderTheSameId(@TempDir Path folder) throws IOException {
+        setTargets(folder);
         TestCluster cluster = site.cluster();
         CheckedRun run = site.run();
         site.publish(Pool.newBuilder());
@@ -93,6 +100,29 @@ class NotificationStories {
         assertThat(done(cluster, next, "notification", "list", "-o", "name").lines())
                 .as("raised once")
                 .hasSize(1);
+        assertThat(relay.subjects()).last().asString().startsWith("Subject: [Usher] busy: pool " + site.pool());
+    }
+
+    /** On running brokers. Each target gets a test message before it is saved. */
+    private void setTargets(Path folder) throws IOException {
+        int port = receiver.getAddress().getPort();
+        Path url = Files.writeString(folder.resolve("url"), "http://127.0.0.1:" + port + "/s3cret\n");
+        String set = "site config set --from-file webhook.url=" + url + " mail.server=" + relay.address()
+                + " mail.from=usher@example.org mail.to=admins@example.org";
+        TestCluster cluster = site.cluster();
+        ServerProcess asked = cluster.awaitPrimary();
+
+        CommandResult refused = cluster.run(asked, set.split(" ", -1));
+        assertThat(refused.status()).as(refused.output()).isNotZero();
+        assertThat(refused.output()).contains("Start TLS", "mail.encryption");
+        done(cluster, asked, (set + " mail.encryption=none").split(" ", -1));
+
+        assertThat(done(cluster, asked, "site", "config", "show"))
+                .contains("webhook.url")
+                .doesNotContain("s3cret");
+        assertThat(relay.subjects()).singleElement().asString().startsWith("Subject: [Usher] Test: ");
+        assertThat(ids).isNotEmpty().allMatch(id -> id.startsWith("it/test/"));
+        ids.clear();
     }
 
     private static String done(TestCluster cluster, ServerProcess asked, String... command) {

@@ -44,6 +44,9 @@ final class RotationChecks {
     void rotate() throws Exception {
         site.addBrokers();
         logIn("laptop");
+        CredentialChecks programs = new CredentialChecks(site);
+        TlsDirectory skipped = programs.issue("create skipped --role auditor", "skipped");
+        TlsDirectory rotated = programs.issue("create rotated --role auditor", "rotated");
         List<String> brokers = List.of(api("m1"), api("m2"), api("m3"));
         Path loot = site.machine("thief").root();
         try (BrokerConnections connections = new BrokerSecurity.MutualTls(
@@ -57,6 +60,9 @@ final class RotationChecks {
             assertThat(List.of(thief.asAdministrator(), thief.asBroker())).containsOnly(Code.OK);
 
             SteadyLoad.during(connections, brokers, () -> rotateUntilOnlyTheAbsentAreLeft(connections));
+            assertThat(programs.run(skipped, "role whoami")).contains("credential:skipped");
+            programs.issue("rotate rotated --overlap 0s", "rotated");
+            assertThat(site.usher("ca status")).contains("credential skipped").doesNotContain("credential rotated");
             assertThat(thief.renew()).isEqualTo(Code.UNAUTHENTICATED);
             assertThat(List.of(thief.asAdministrator(), thief.asBroker())).containsOnly(Code.UNAUTHENTICATED);
             restartThePrimary(connections);
@@ -67,6 +73,8 @@ final class RotationChecks {
             assertThat(List.of(thief.asAdministrator(), thief.asBroker())).doesNotContain(Code.OK);
         }
         everybodyElseHasFollowed();
+        assertThat(programs.run(rotated, "credential list")).containsPattern("skipped +auditor +EXPIRED");
+        assertThat(programs.run(skipped, "role whoami --timeout 1s")).startsWith("error: ");
     }
 
     private void logIn(String machine) throws Exception {

@@ -155,6 +155,22 @@ class SecurityIT {
     }
 
     @Test
+    @Order(70)
+    void programsHaveCredentialsOfTheirOwn() throws Exception {
+        CredentialChecks checks = new CredentialChecks(site);
+        checks.theOldKeyEndsWithTheOverlapAndAllEndWithARevocation();
+        checks.aCredentialHasOneRoleAndCannotExtendItself();
+        checks.aProgramWithTheRoleOfGatewaysGetsNoSecrets();
+    }
+
+    @Test
+    @Order(71)
+    void oneCommandSetsUpPrometheus() throws Exception {
+        assumeTrue(CredentialChecks.hasPrometheus(), "there is no prometheus");
+        new CredentialChecks(site).prometheusScrapesUntilItsCredentialIsRevoked();
+    }
+
+    @Test
     @Order(60)
     void theAccessRecordShowsNamesToReportersOnly() throws Exception {
         new AccessRecordChecks(site).showsNamesToReportersOnly();

@@ -25,6 +25,7 @@ import io.usher.node.api.membership.SupportedLevels;
 import io.usher.node.api.power.PowerWarnings;
 import io.usher.node.api.security.CredentialWarnings;
 import io.usher.node.api.security.SecurityWarnings;
+import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
@@ -46,6 +47,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,6 +66,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     private final OtherBrokers others;
     private final BrokerFacts facts;
     private final Executor diskReaders;
+    private volatile Optional<BrokerSections> sections = Optional.empty();
 
     /** The status of one broker, as its replication reports it and as the API shows it. */
     private record Own(ReplicaStatus replica, BrokerStatus shown) {}
@@ -80,6 +83,12 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
         this.others = others;
         this.facts = facts;
         this.diskReaders = diskReaders;
+    }
+
+    /** Includes the sections that this broker does not follow in its status. */
+    public ClusterGrpc reporting(BrokerSections own) {
+        sections = Optional.of(own);
+        return this;
     }
 
     @Override
@@ -190,6 +199,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setUptime(Times.of(uptime.isNegative() ? Duration.ZERO : uptime));
             Instant now = calls.clock().instant();
             replica.backups().ifPresent(backups -> shown.setBackups(BackupStatuses.toProto(backups, now)));
+            sections.ifPresent(own -> own.addTo(shown));
             return new Own(status, shown.build());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

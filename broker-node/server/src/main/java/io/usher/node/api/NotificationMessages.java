@@ -83,6 +83,18 @@ public final class NotificationMessages {
                 new ConditionNow(0, List.of(), List.of()));
     }
 
+    /** Returns the message that tests a target. */
+    public Message ofTest(Instant now) {
+        return message(
+                site + "/test/" + broker + "/" + now.toEpochMilli(),
+                "Test: broker " + broker + " of site " + site + " can send notifications here",
+                io.usher.proto.v1.Notification.newBuilder()
+                        .setRule("test")
+                        .setEventTime(Timestamps.fromMillis(now.toEpochMilli()))
+                        .build(),
+                new ConditionNow(0, List.of(), List.of()));
+    }
+
     private String text(Notification notification, ConditionNow present) {
         NotificationCondition condition = notification.condition();
         String where = condition.pool().map(pool -> "pool " + pool + " of ").orElse("") + "site " + site;

@@ -134,7 +134,6 @@ public final class BrokerNode implements AutoCloseable {
                 config, common, replication, belonging, feed, arrivals, duties, pings, channels, key, record);
         serve(new BrokerServices(settings, foundation, threads, parts));
         BackgroundTasks.log(threads, site, replication, common.logging());
-        NotificationWiring.begin(config, replication, threads);
         enter(config, replication, key, threads);
         threads.repeat(BELONGING_TICK, () -> belonging.tick(replication));
         threads.repeat(VOTE_TICK, () -> noticeLostVote(replication));

@@ -47,6 +47,7 @@ import io.usher.node.api.server.ServiceGate;
 import io.usher.node.api.server.SiteServices;
 import io.usher.node.api.signin.SignInAttemptGrpc;
 import io.usher.node.api.signin.SignInAttempts;
+import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
@@ -107,6 +108,7 @@ final class BrokerServices {
     private final Succession succession;
     private final BackupWiring backups;
     private final ConfigHooks configHooks = new ConfigHooks();
+    private final BrokerSections sections;
 
     /** The parts that the services of a broker need. */
     record Foundation(
@@ -128,12 +130,14 @@ final class BrokerServices {
         this.threads = threads;
         this.open = open;
         this.backups = BackupWiring.begin(parts, threads, open);
+        this.sections = new BrokerSections(self(), configHooks, others());
         this.succession = new Succession(parts.replication(), parts.channels());
         this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
     }
 
     /** Starts the services. Whatever they open is closed with the other parts of the broker. */
     void serve() throws IOException {
+        NotificationWiring.begin(parts, threads, sections);
         Calls calls = new Calls(parts.replication(), headers(), settings.api());
         serve(
                 calls,
@@ -150,7 +154,7 @@ final class BrokerServices {
         AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
         AgentGrpc agents = agents(calls, notices);
         PeerStatuses others = others();
-        ClusterGrpc cluster = cluster(calls, others);
+        ClusterGrpc cluster = cluster(calls, others).reporting(sections);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
         BrokersAndSite brokers = brokers(calls, watches, others);
@@ -197,14 +201,8 @@ final class BrokerServices {
     }
 
     private void monitor(SiteServices services, ApiServer server, ClockCheck clocks) throws IOException {
-        if (parts.config().monitoring().isPresent()) {
-            open.add(new MonitoringWiring(parts.config(), parts.common().api(parts.config()), server, replica(), clocks)
-                    .open(
-                            parts.config().monitoring().get(),
-                            settings.server(),
-                            services.authorization(),
-                            services.health()));
-        }
+        open.add(new MonitoringWiring(parts.config(), parts.common().api(parts.config()), server, replica(), clocks)
+                .begin(settings.server(), services, sections, threads));
     }
 
     private Supplier<List<BrokerAgents>> allAgents(Calls calls, AgentNotices notices) {

@@ -8,11 +8,15 @@ import io.usher.node.api.server.ApiPort;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
+import io.usher.node.api.server.SiteServices;
+import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetrics;
 import io.usher.node.http.ConnectionMetrics;
+import io.usher.node.http.SiteMetricsPort;
+import io.usher.node.siteconfig.section.MonitoringSection;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.web.ClientCertificates;
 import io.usher.node.web.MonitoringPort;
@@ -43,8 +47,27 @@ final class MonitoringWiring {
         this.replica = replica;
     }
 
-    /** Opens the monitoring port at the configured address. */
-    MonitoringPort open(Address listen, ApiServerSettings api, Authorization door, Health health) throws IOException {
+    /** Opens the port of this broker's configuration, or else follows that of the site. */
+    AutoCloseable begin(ApiServerSettings api, SiteServices services, BrokerSections sections, BrokerThreads threads)
+            throws IOException {
+        Optional<ClientCertificates> tls = api.tls().map(files -> known(files, services.authorization()));
+        if (config.monitoring().isPresent()) {
+            Address listen = config.monitoring().get();
+            sections.overridden(new MonitoringSection(), "its configuration sets monitoring.listen to " + listen);
+            return open(listen, listen.isLoopback() ? Optional.empty() : tls, services.health());
+        }
+        // An API without TLS is on loopback, and so is this port then.
+        String host = config.api().listen().host();
+        SiteMetricsPort port = new SiteMetricsPort(
+                replica.replication(),
+                number -> open(new Address(host, number), tls, services.health()),
+                sections,
+                threads.notices());
+        threads.repeat(SiteMetricsPort.TICK, port::tick);
+        return port;
+    }
+
+    private MonitoringPort open(Address listen, Optional<ClientCertificates> known, Health health) throws IOException {
         PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(new ConnectionMetrics(clients::connections));
         registry.register(new BackupMetrics(replica.backupState()));
@@ -55,15 +78,13 @@ final class MonitoringWiring {
                 replica.replication(),
                 new ClockedReplica(replica, clocks)::status,
                 clocks));
-        Optional<ClientCertificates> known =
-                listen.isLoopback() ? Optional.empty() : api.tls().map(tls -> known(tls, door));
         return MonitoringPort.open(
                 new InetSocketAddress(listen.host(), listen.port()),
                 known,
                 new MonitoringPort.Sources(registry, health::commits));
     }
 
-    /** The configuration check has made sure that an address beyond loopback has both. */
+    /** The configuration check has made sure that an API with TLS has CAs for clients. */
     private static ClientCertificates known(ApiServerSettings.Tls tls, Authorization door) {
         return new ClientCertificates(
                 tls.certificate(), tls.key(), tls.clientAuthorities().orElseThrow(), door::mayKnow);

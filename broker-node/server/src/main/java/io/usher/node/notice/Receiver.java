@@ -3,7 +3,7 @@ package io.usher.node.notice;
 import io.usher.node.api.NotificationMessages.Message;
 import java.util.Optional;
 
-/** Delivers notifications to people. Blocks for at most {@link #SECONDS}. */
+/** Delivers notifications to people. Blocks for at most {@link #SECONDS} for each target. */
 @FunctionalInterface
 public interface Receiver {
 
@@ -13,8 +13,8 @@ public interface Receiver {
     /**
      * Delivers a notification.
      *
-     * @return why it was not delivered, in a few words that every user may read: without addresses, headers and
-     *     answers, which may hold secrets; empty when it was delivered
+     * @return why it was not delivered, in a few words that every user may read: without a webhook's address,
+     *     headers and answer, which may hold secrets; empty when it was delivered
      */
     Optional<String> tell(Message message);
 }

@@ -41,11 +41,7 @@ public final class Webhook implements Receiver {
     @Override
     public Optional<String> tell(Message message) {
         try {
-            HttpRequest request = request(WebhookFile.read(file))
-                    .setHeader("Content-Type", "application/json")
-                    .setHeader("Idempotency-Key", message.id())
-                    .build();
-            int status = http.send(request, Optional.of(message.json())).status();
+            int status = post(http, WebhookFile.read(file), message);
             return status / 100 == 2 ? Optional.empty() : Optional.of("status " + status);
         } catch (IllegalArgumentException e) {
             LOG.warn("{}: {}", UNUSABLE, e.getMessage());
@@ -58,23 +54,32 @@ public final class Webhook implements Receiver {
         }
     }
 
+    /** Returns the status of the answer. */
+    static int post(OutboundHttp http, WebhookFile target, Message message) throws IOException, InterruptedException {
+        HttpRequest request = request(target)
+                .setHeader("Content-Type", "application/json")
+                .setHeader("Idempotency-Key", message.id())
+                .build();
+        return http.send(request, Optional.of(message.json())).status();
+    }
+
     private static HttpRequest.Builder request(WebhookFile webhook) throws IOException {
         if (!webhook.isSafe()) {
             throw new UnsafeAddressException();
         }
         HttpRequest.Builder request = HttpRequest.newBuilder(webhook.address());
-        for (WebhookFile.Header header : webhook.headers()) {
-            try {
-                request.header(header.name(), header.value());
-            } catch (IllegalArgumentException e) {
-                // The message of the JDK's exception quotes the header.
-                throw new IllegalArgumentException("a header has a name or value that HTTP does not allow", e);
-            }
-        }
+        webhook.headers().forEach(header -> header.addTo(request));
         return request;
     }
 
-    private static String problem(IOException failure) {
+    static boolean isUnreachable(IOException failure) {
+        return failure instanceof ConnectException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException;
+    }
+
+    static String problem(IOException failure) {
         if (failure instanceof UnsafeAddressException) {
             return "the webhook is not on a loopback address, so https is required";
         }
@@ -84,10 +89,7 @@ public final class Webhook implements Receiver {
         if (failure instanceof HttpTimeoutException) {
             return "no answer within " + SECONDS + " s";
         }
-        if (failure instanceof ConnectException
-                || failure instanceof SocketTimeoutException
-                || failure instanceof NoRouteToHostException
-                || failure instanceof UnknownHostException) {
+        if (isUnreachable(failure)) {
             return "cannot connect";
         }
         if (failure instanceof SSLException) {

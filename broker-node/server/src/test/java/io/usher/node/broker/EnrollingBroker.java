@@ -45,9 +45,14 @@ public final class EnrollingBroker implements AutoCloseable {
 
     /** The same with a CA and certificates from another time. */
     public EnrollingBroker(Path folder, Instant founded) throws Exception {
+        this(folder, founded, "");
+    }
+
+    /** The same with more lines in its configuration. */
+    public EnrollingBroker(Path folder, Instant founded, String more) throws Exception {
         this.folder = folder;
         SiteAuthority.found(own(), "bremen", "b1", List.of("127.0.0.1"), founded);
-        config = config(folder, "b1", "");
+        config = config(folder, "b1", more);
         node = BrokerNode.start(config);
         administrator = connect(certified("alice", SiteAuthority.USERS).path());
         await().atMost(Duration.ofSeconds(60))

@@ -15,12 +15,13 @@ public final class MachineAccess {
 
     private MachineAccess() {}
 
-    /** Returns the sections that a gateway or portal uses. Refuses people, even those who have its role. */
+    /** Returns the sections that a gateway or portal uses. Refuses people and programs, even with its role. */
     public static List<ConfigSection> sections(ConfigCatalog catalog, Caller caller) {
         // On loopback without TLS, a gateway and an administrator are the same caller.
         boolean isStaff =
                 caller.hasAny(AccessTable.READERS) && !caller.identity().equals(Identity.LOCAL);
-        if (isStaff || caller.isSignedIn() || caller.expires().isPresent()) {
+        boolean isProgram = caller.identity().isCredential();
+        if (isStaff || isProgram || caller.isSignedIn() || caller.expires().isPresent()) {
             throw Denial.of("reading the site's secrets", Set.of(Role.GATEWAY, Role.PORTAL), caller)
                     .because("only a machine gets them, with a certificate that has none of the roles admin, operator"
                             + " and auditor");

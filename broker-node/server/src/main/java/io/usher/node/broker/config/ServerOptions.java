@@ -208,7 +208,7 @@ final class ServerOptions {
             "127.0.0.1:7480",
             "Address for Prometheus metrics (/metrics) and health checks (/livez and /readyz). A",
             "non-loopback address requires TLS, and callers then need a certificate whose role has read",
-            "access.");
+            "access. It takes precedence over the site's monitoring.port.");
 
     static final Option<Address> HTTP_LISTEN = Option.optional(
             "http.listen",
@@ -224,8 +224,8 @@ final class ServerOptions {
             "/etc/usher/webhook",
             "File that says where to post notifications as JSON. Its first line is the URL (https, or",
             "http on loopback); further lines are headers, such as 'Authorization: Bearer X'. The file",
-            "is read for each notification. Set it on every broker, since the current primary delivers",
-            "them.");
+            "is read for each notification. On this broker, it replaces the site's mail and webhook",
+            "settings, as notifications.script does.");
     static final Option<List<String>> NOTIFICATIONS_SCRIPT = Option.optional(
             "notifications.script",
             OptionTypes.COMMAND,

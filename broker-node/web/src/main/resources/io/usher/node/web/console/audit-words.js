@@ -47,8 +47,10 @@ const SENTENCES = {
     `${ACTIONS[value(entry, "action").split(" ")[0]] ?? "requested an action on"} ${things(entry, "hosts/")}`,
   ResetSecondFactors: (entry) => `reset the second factors of ${name(entry, "users/")}`,
   RevokeCertificates: (entry) => `revoked the certificates of ${identityName(name(entry, "certificates/"))}`,
+  RevokeCredential: (entry) => `revoked credential ${name(entry, "credentials/")}`,
   RevokeJoinToken: (entry) => `revoked ${token(entry)}`,
   RevokeRole: (entry) => `revoked the role ${value(entry, "role").toLowerCase()} from ${grantee(entry)}`,
+  RotateCredential: (entry) => `rotated credential ${name(entry, "credentials/")}`,
   RunScheduleStep: (entry) => `ran a step of ${things(entry, "schedules/")}`,
   SetLogTime: () => "corrected the site's clock",
   SignOutUser: (entry) => `signed out ${name(entry, "users/")}`,
@@ -76,7 +78,7 @@ export function described(entry) {
  */
 export function isAboutFields({ command, changes }) {
   return changes.length > 0
-    && !/^(Create|Delete|Add|Re[cdgmqsv]|Found|Grant|Disconnect|End|SignOut|Unlock)/.test(command);
+    && !/^(Create|Delete|Add|Re[cdgmqsv]|Rotate|Found|Grant|Disconnect|End|SignOut|Unlock)/.test(command);
 }
 
 /**

@@ -5,6 +5,7 @@ import * as backups from "./backups.js";
 import * as branding from "./branding.js";
 import * as brokers from "./brokers.js";
 import { may } from "./caller.js";
+import * as credentials from "./credentials.js";
 import { element } from "./dom.js";
 import * as found from "./found.js";
 import * as gateways from "./gateways.js";
@@ -46,6 +47,7 @@ const GROUPS = {
     brokers: { label: "Brokers", page: brokers },
     gateways: { label: "Gateways", page: gateways },
     roles: { label: "Roles", page: roles },
+    credentials: { label: "Credentials", page: credentials },
     branding: { label: "Branding", page: branding },
     backups: { label: "Backups", page: backups, needs: "BackupService/SaveBackup" }
   }

@@ -44,7 +44,7 @@ export function show({ rules, reports }, { pools }) {
     (rule) => [offer("Edit", setRule({ pools, rules }, rule)), offer("Remove", dropRule(rule))]);
   return [
     heading("Notifications", offer("New rule", setRule({ pools, rules }), "primary")),
-    remark("Notifications are sent to the webhook or script set in the broker configuration."),
+    remark("Notifications go to the email recipients and the webhook under Settings."),
     card("Rules", rules.length > 0
       ? table("Rules", [...RULES, buttons], rules, ({ name }) => name)
       : remark("No rules yet. Start with lost hosts, full pools and gateways that are down.")),
