@@ -1,6 +1,7 @@
 // What a user may open, why not the rest, and what a logon would get at this moment.
 import { link } from "./address.js";
 import { ask } from "./api.js";
+import { thing } from "./audit-words.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, remark, state, table } from "./dom.js";
 import { id, word } from "./words.js";
@@ -52,7 +53,8 @@ export function prospectCards({ listed, forecast, groups }, user) {
 
 function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups) {
   if (visibility === "VISIBILITY_ACCESS_DENIED") {
-    const { owner, ruleId } = filters.at(-1);
+    const { ruleId } = filters.at(-1);
+    const owner = thing(filters.at(-1).owner);
     if (!hasGroups) {
       return state("warning", ruleId
         ? `rule ${ruleId} of ${owner} denies it, unless groups change that`
@@ -64,7 +66,8 @@ function access({ visibility, state: condition, stateOwner, maintenanceMessage, 
     return state("good", "allowed");
   }
   return state("warning", [
-    word("Resource.State", condition), stateOwner.startsWith("folders/") && ` (inherited from ${stateOwner})`,
+    word("Resource.State", condition),
+    stateOwner.startsWith("folders/") && ` (inherited from ${thing(stateOwner)})`,
     condition === "STATE_MAINTENANCE" && maintenanceMessage && [": ", bdi(maintenanceMessage)]
   ]);
 }
