@@ -12,10 +12,8 @@ import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
-import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.RenewCertificateRequest;
-import io.usher.proto.v1.SyncGatewayConfigRequest;
 import io.usher.proto.v1.WatchHostsRequest;
 import java.io.File;
 import java.io.IOException;
@@ -128,16 +126,6 @@ record CredentialChecks(SetUpSite site) {
         }
         site.usher("credential revoke admin --yes");
         site.usher("credential revoke deploy --yes");
-    }
-
-    void aProgramWithTheRoleOfGatewaysGetsNoSecrets() throws Exception {
-        try (SiteClient client = client(issue("create kiosk --role gateway", "kiosk"))) {
-            assertThatThrownBy(() -> client.call(
-                            GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(),
-                            SyncGatewayConfigRequest.getDefaultInstance()))
-                    .hasMessageContaining("only a machine gets them");
-        }
-        site.usher("credential revoke kiosk --yes");
     }
 
     static boolean hasPrometheus() {

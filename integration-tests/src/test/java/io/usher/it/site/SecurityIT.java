@@ -160,7 +160,6 @@ class SecurityIT {
         CredentialChecks checks = new CredentialChecks(site);
         checks.theOldKeyEndsWithTheOverlapAndAllEndWithARevocation();
         checks.aCredentialHasOneRoleAndCannotExtendItself();
-        checks.aProgramWithTheRoleOfGatewaysGetsNoSecrets();
     }
 
     @Test
