@@ -1,72 +1,167 @@
-// Downloads a backup, and tells how to schedule and restore one.
+// The scheduled backups of each broker, their schedule, and the download of the state.
 import { chosen } from "./address.js";
-import { Failure, stream } from "./api.js";
+import { Failure, call, stream } from "./api.js";
 import { may } from "./caller.js";
-import { copyable } from "./dialog.js";
-import { card, element, heading, remark, state } from "./dom.js";
+import { editSection, isConfigured, readSection, removeSection } from "./config-form.js";
+import { Objection, announce, copyable, offer } from "./dialog.js";
+import { bdi, card, element, heading, remark, state, table } from "./dom.js";
+import { withMenu } from "./menu.js";
 import { commandLine, optional } from "./shell.js";
 import { clock, count, many, sentence } from "./words.js";
 
+/** @typedef {import("./config-form.js").Section} Section */
+/** @typedef {import("./fields.js").Values} Values */
+/**
+ * @typedef {{ broker: string, error: string, backups: { scheduled: boolean, running: boolean, count: number,
+ *   latestTime: number, latestFile: string, latestBytes: number, overdue: boolean, error: string,
+ *   includesKeys: boolean, omittedFiles: string[] } }} Broker
+ */
 /**
  * @typedef {{ siteId: string, revision: number, time: number, pools: number, hosts: number, resources: number,
  *   bytes: number, digest: string }} Backup
  */
 
-const PASSPHRASE = "--passphrase-file /etc/usher/backup-passphrase";
+const PASSPHRASE = "backups.passphrase";
+
+/** @type {{ head: string, kind?: string, cell: (broker: Broker) => unknown }[]} */
+const COLUMNS = [
+  { head: "Broker", cell: ({ broker }) => bdi(broker) },
+  { head: "State", cell: condition },
+  { head: "Latest", cell: ({ backups }) => backups.count > 0 ? clock(backups.latestTime) : "–" },
+  { head: "Size", kind: "number", cell: ({ backups }) => backups.count > 0 ? size(backups.latestBytes) : "–" },
+  { head: "Backups", kind: "number", cell: ({ error, backups }) => error ? "–" : count(backups.count) },
+  { head: "Latest file", cell: ({ backups }) => bdi(backups.latestFile || "–") }
+];
 
 /** @type {{ isRunning: boolean, report: unknown }} The latest download in this tab. */
 let download = { isRunning: false, report: null };
 
 export async function read() {
-  return null;
+  return { section: await readSection("backups") };
 }
 
 /**
- * @param {null} data
- * @param {unknown} site
+ * @param {{ section?: Section }} data
+ * @param {{ status: { brokers: Broker[] } }} site
  * @param {unknown} choice
  * @param {() => void} redraw
  */
-export function show(data, site, choice, redraw) {
+export function show({ section }, { status }, choice, redraw) {
   const onclick = () => download.isRunning || save(redraw);
   return [
-    heading("Backups"),
-    remark("Usher does not schedule backups or record when one was taken. Check the files of your backup job."),
+    heading("Backups", section && buttons(section)),
+    card("Scheduled backups", summary(section),
+      table("Backups by broker", COLUMNS, status.brokers, (/** @type {Broker} */ { broker }) => broker),
+      remark("These files cannot be downloaded here. Copy them from a broker to a machine outside the site, and keep "
+        + "them apart from the passphrase. No backup has users' files or the access record.")),
+    restoreCard(),
     card("Download the site's state",
       element("p", null, "The file has pools, hosts, resources, sessions, roles, settings and the audit log, with the "
         + "names and addresses of users. It is not encrypted."),
       element("p", null, state("warning", "It has no keys: not the site's CA, nor the key for authenticator apps. "
         + "By itself, it cannot bring back a site whose brokers are all lost.")),
       may("BackupService/SaveBackup") && element("p", null, element("button",
-        { type: "button", class: "primary", "aria-disabled": `${download.isRunning}`, onclick }, "Download backup")),
+        { type: "button", "aria-disabled": `${download.isRunning}`, onclick }, "Download backup")),
       element("div", { role: "status" }, download.report),
       remark("Equivalent command"),
-      copyable(commandLine(["backup", "save", "site.backup", optional("site", chosen().site)]))),
-    scheduleCard(),
-    restoreCard()
+      copyable(commandLine(["backup", "save", "site.backup", optional("site", chosen().site)])))
   ];
 }
 
-function scheduleCard() {
-  return card("Back up every night, with the keys",
-    element("p", null, "Only root on a broker can include the keys. Create a passphrase and a directory there once, "
-      + "and keep a copy of the passphrase outside the site:"),
-    copyable("(umask 077 && set -C && head -c 24 /dev/urandom | base64 > /etc/usher/backup-passphrase)"
-      + " && install -d -m 700 /var/backups/usher"),
-    element("p", null, "Put this line into /etc/cron.d/usher-backup. It keeps one file for each day of the week:"),
-    copyable("30 2 * * * root /usr/bin/usher backup save --replace /var/backups/usher/site-$(date +\\%u).backup "
-      + `${PASSPHRASE} >/dev/null`),
-    element("p", null, "Copy the files to a machine that is not a broker, and keep them apart from the passphrase. "
-      + "No backup has users' files or the access record."));
+/** @param {Section} section */
+function buttons(section) {
+  if (!isConfigured(section)) {
+    const values = { "backups.time-zone": Intl.DateTimeFormat().resolvedOptions().timeZone };
+    return offer("Schedule backups", schedule(section, "Schedule backups", values), "primary");
+  }
+  return withMenu([
+    may("BackupService/StartBackups")
+      && element("button", { type: "button", class: "primary", onclick: backUpNow }, "Back up now"),
+    offer("Change schedule", schedule(section, "Change schedule", {})),
+    offer("Turn off", {
+      ...removeSection(section), title: "Turn off backups", verb: "Turn off", done: "Backups are off.",
+      about: "Removes the schedule and its passphrase. Existing backups stay, and still need that passphrase."
+    })
+  ], 2);
+}
+
+/**
+ * The section's form, with the passphrase twice: a typing error would show only when the site is lost.
+ * @param {Section} section
+ * @param {string} title
+ * @param {Values} proposed
+ */
+function schedule(section, title, proposed) {
+  const change = editSection(section, { title, values: proposed });
+  const repeated = {
+    name: "repeated", label: "Repeat the passphrase", kind: "password",
+    when: (/** @type {Values} */ values) => !isConfigured(section) || values[PASSPHRASE]
+  };
+  const [passphrase, ...others] = change.fields.filter(({ name }) => name !== `${PASSPHRASE}:remove`);
+  return {
+    ...change, fields: [{ ...passphrase, isOptional: isConfigured(section) }, repeated, ...others],
+    request: (/** @type {Values} */ values) => {
+      if (values[PASSPHRASE] && values[PASSPHRASE] !== values.repeated) {
+        throw new Objection("the two passphrases differ");
+      }
+      return change.request(values);
+    }
+  };
+}
+
+// It changes no setting, so it needs no dialog.
+async function backUpNow() {
+  try {
+    const { unreachableBrokers: missed } = await call("BackupService/StartBackups", {});
+    announce(missed.length > 0 ? `Backups started, but ${missed.join(", ")} did not answer.` : "Backups started.");
+    dispatchEvent(new Event("changed"));
+  } catch (failure) {
+    if (!(failure instanceof Failure)) {
+      throw failure;
+    }
+    announce(`The backups could not be started. ${sentence(failure.message)}`);
+  }
+}
+
+/** @param {Section | undefined} section */
+function summary(section) {
+  if (!section || !isConfigured(section)) {
+    return element("p", null, state("warning", "Backups are not scheduled."));
+  }
+  const set = Object.fromEntries(section.settings.map(
+    ({ key, values, defaultValues }) => [key, values[0] ?? defaultValues[0]]));
+  return element("p", null, `Every day at ${set["backups.time"]} (${set["backups.time-zone"]}). `
+    + `Each broker keeps ${many(Number(set["backups.keep"]), "daily backup")}, and as many extra ones.`);
+}
+
+/** @param {Broker} broker */
+function condition({ error, backups }) {
+  if (error) {
+    return state("bad", "No answer");
+  }
+  if (backups.running) {
+    return state("notice", "Running");
+  }
+  if (backups.error) {
+    return state("bad", `Failed: ${backups.error}`);
+  }
+  if (!backups.scheduled) {
+    return state("notice", "Off");
+  }
+  if (backups.overdue || backups.count === 0) {
+    return state("bad", "Overdue");
+  }
+  const lacking = backups.includesKeys ? backups.omittedFiles.join(", ") : "the keys of this manually configured site";
+  return lacking ? state("warning", `Verified, but without ${lacking}`) : state("good", "Verified");
 }
 
 function restoreCard() {
   return card("Check and restore",
     element("p", null, "Check a file, and see when it was taken. This needs no broker:"),
     copyable("usher backup verify site.backup"),
-    element("p", null, "Restore a backup with keys, as root on a new machine with the old broker's address:"),
+    element("p", null, "Restore the site, as root on a new machine with the old broker's address:"),
     copyable("usher site restore site.backup"),
-    element("p", null, "A file from this page is restored with ", element("code", null, "usher backup restore"),
+    element("p", null, "A downloaded file is restored with ", element("code", null, "usher backup restore"),
       ", on a stopped broker that still has its keys. “Backup and recovery” in the manual has the steps for both."));
 }
 

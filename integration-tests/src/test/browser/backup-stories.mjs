@@ -1,0 +1,30 @@
+// Scheduled backups in the console.
+import { act, confirm, dialog, fitsEverywhere, visit } from "./console-steps.mjs";
+
+const brokers = (page) => page.getByRole("table", { name: "Backups by broker" });
+
+// Returns when a broker has its first backup.
+export async function scheduleBackups(page, passphrase) {
+  await visit(page, "Backups");
+  await act(page, "Schedule backups");
+  await dialog(page).getByLabel(/^Passphrase/).fill(passphrase);
+  await dialog(page).getByLabel("Repeat the passphrase").fill(`${passphrase}!`);
+  await dialog(page).getByText("The two passphrases differ.").waitFor();
+  await dialog(page).getByLabel("Repeat the passphrase").fill(passphrase);
+  await confirm(page, "Save");
+  await brokers(page).getByText("Verified").first().waitFor();
+}
+
+export async function backupsAreScheduledAndTakenOnRequest(page) {
+  await scheduleBackups(page, "correct horse battery staple");
+  await act(page, "Back up now");
+  await brokers(page).getByText("_extra.backup").first().waitFor();
+  await act(page, "Change schedule");
+  await dialog(page).getByLabel("Backups to keep").fill("14");
+  await confirm(page, "Save");
+  await page.getByText("Each broker keeps 14 daily backups").waitFor();
+  await fitsEverywhere(page, "backups");
+  await act(page, "Turn off backups");
+  await confirm(page, "Turn off");
+  await page.getByText("Backups are not scheduled.", { exact: true }).waitFor();
+}
