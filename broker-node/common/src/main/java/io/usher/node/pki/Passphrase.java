@@ -37,6 +37,11 @@ public final class Passphrase {
 
     private final String text;
 
+    /** Decrypting what was just encrypted, in order to verify it, need not derive the same key again. */
+    private byte[] lastHeader = new byte[0];
+
+    private byte[] lastKey = new byte[0];
+
     /** Ignores what differs between a file and a keyboard: spaces at the ends, and how accents are encoded. */
     public Passphrase(String text) {
         this.text = Normalizer.normalize(text.strip(), Normalizer.Form.NFKC);
@@ -90,11 +95,19 @@ public final class Passphrase {
         return ByteBuffer.wrap(header).getInt(1);
     }
 
+    private synchronized byte[] key(byte[] header) throws GeneralSecurityException {
+        if (!Arrays.equals(header, lastHeader)) {
+            byte[] salt = Arrays.copyOfRange(header, SALT_START, NONCE_START);
+            lastKey = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(new PBEKeySpec(text.toCharArray(), salt, iterations(header), KEY_BITS))
+                    .getEncoded();
+            lastHeader = header;
+        }
+        return lastKey;
+    }
+
     private Cipher cipher(int mode, byte[] header, byte[] context) throws GeneralSecurityException {
-        byte[] salt = Arrays.copyOfRange(header, SALT_START, NONCE_START);
-        byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                .generateSecret(new PBEKeySpec(text.toCharArray(), salt, iterations(header), KEY_BITS))
-                .getEncoded();
+        byte[] key = key(header);
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
                 mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, header, NONCE_START, NONCE_BYTES));

@@ -56,16 +56,17 @@ public final class BackupWriter {
     Path write(StateImage image, String passphrase, Instant time, boolean isExtra) throws IOException {
         // Read after the state, which may need a key that has just been created.
         Optional<SavedMachine> keys = keys();
+        Passphrase secret = new Passphrase(passphrase);
         BackupArchive state = new BackupArchive(directory.partial("state"));
         Path whole = keys.isPresent() ? directory.partial("archive") : state.file();
         discard(state.file(), whole);
         try {
             directory.write(state.file(), out -> SnapshotCodec.write(out, directory.site(), image));
             if (keys.isPresent()) {
-                byte[] encrypted = keys.get().encrypt(state, new Passphrase(passphrase), iterations);
+                byte[] encrypted = keys.get().encrypt(state, secret, iterations);
                 directory.write(whole, out -> state.copyWithKeys(encrypted, out));
             }
-            if (!verify(whole, passphrase, keys)) {
+            if (!verify(whole, secret, keys)) {
                 throw new IOException("the file differs from what was written; check the disk of " + directory.path());
             }
             Path file = directory.publish(whole, time, isExtra);
@@ -86,7 +87,7 @@ public final class BackupWriter {
         Optional<SavedMachine> keys = keys();
         List<Object> wanted = List.of(file, passphrase, keys);
         try {
-            if (!verified.equals(wanted) && verify(file, passphrase, keys)) {
+            if (!verified.equals(wanted) && verify(file, new Passphrase(passphrase), keys)) {
                 verified = wanted;
             }
         } catch (IOException | FormatException e) {
@@ -100,12 +101,11 @@ public final class BackupWriter {
     }
 
     /** Does not decode the rows: a second copy of the state could exhaust the heap of all brokers at the same time. */
-    private boolean verify(Path file, String passphrase, Optional<SavedMachine> keys) throws IOException {
+    private boolean verify(Path file, Passphrase passphrase, Optional<SavedMachine> keys) throws IOException {
         BackupArchive archive = new BackupArchive(file);
         try (InputStream in = new BufferedInputStream(archive.state())) {
             SnapshotReader.verify(in, directory.site());
         }
-        return keys.isEmpty()
-                || SavedMachine.in(archive, new Passphrase(passphrase)).equals(keys);
+        return keys.isEmpty() || SavedMachine.in(archive, passphrase).equals(keys);
     }
 }

@@ -76,14 +76,7 @@ record BrokerBackups(ClientCommand command, BrokerClient broker, Printer printer
     }
 
     void print(GetClusterStatusResponse status) {
-        GetClusterStatusResponse.Builder shown = GetClusterStatusResponse.newBuilder();
-        for (BrokerStatus one : status.getBrokersList()) {
-            shown.addBrokers(BrokerStatus.newBuilder()
-                    .setBroker(one.getBroker())
-                    .setError(one.getError())
-                    .setBackups(one.getBackups()));
-        }
-        printer.list(shown.build(), shown.getBrokersList(), BackupTable.byBroker());
+        printer.list(status, status.getBrokersList(), BackupTable.byBroker());
         for (BrokerStatus one : status.getBrokersList()) {
             BackupStatus backups = one.getBackups();
             String warning = "warning: the backups of " + one.getBroker() + " lack ";
