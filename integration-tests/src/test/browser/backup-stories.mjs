@@ -18,6 +18,7 @@ export async function scheduleBackups(page, passphrase) {
 export async function backupsAreScheduledAndTakenOnRequest(page) {
   await scheduleBackups(page, "correct horse battery staple");
   await act(page, "Back up now");
+  await confirm(page, "Back up");
   await brokers(page).getByText("_extra.backup").first().waitFor();
   await act(page, "Change schedule");
   await dialog(page).getByLabel("Backups to keep").fill("14");

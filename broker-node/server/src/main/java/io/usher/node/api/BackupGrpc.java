@@ -37,7 +37,7 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
 
     /** For a broker without a disk, which takes no scheduled backups. */
     public BackupGrpc(Calls calls) {
-        this(calls, new BackupStarts(calls, onlyIfDue -> {}, List::of));
+        this(calls, new BackupStarts(calls, (onlyIfDue, requestId) -> {}, List::of));
     }
 
     public BackupGrpc(Calls calls, BackupStarts starts) {

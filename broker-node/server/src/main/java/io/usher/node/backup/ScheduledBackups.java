@@ -44,6 +44,7 @@ public final class ScheduledBackups {
     private Optional<?> settings = Optional.empty();
     private Instant checked = Instant.EPOCH;
     private Duration pause = Duration.ZERO;
+    private String lastRequestId = "";
     private boolean isBusy;
     private boolean isRunning;
     private boolean isScheduled;
@@ -70,16 +71,17 @@ public final class ScheduledBackups {
         if (!present.equals(settings)) {
             settings = present;
             isScheduled = present.isPresent();
-            start(true);
+            start(true, "");
         } else if (Duration.between(checked, clock.instant()).abs().compareTo(pause) >= 0) {
             submit();
         }
     }
 
     /** Starts a backup, after the one that may be running. The state is "running" until the attempt is over. */
-    public synchronized void start(boolean onlyIfDue) {
+    public synchronized void start(boolean onlyIfDue, String requestId) {
         isCheckRequested = true;
-        isBackupRequested |= !onlyIfDue;
+        isBackupRequested |= !onlyIfDue && (requestId.isEmpty() || !requestId.equals(lastRequestId));
+        lastRequestId = onlyIfDue ? lastRequestId : requestId;
         isRunning = true;
         submit();
     }

@@ -144,9 +144,9 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
         write("backups/.bremen_m1_archive.part", "of a broker that was killed");
         ScheduledBackups backups = startBroker(0);
 
-        for (int request = 0; request < 3; request++) {
+        for (String request : List.of("first", "second", "retried", "retried")) {
             now = now.plus(Duration.ofMinutes(1));
-            backups.start(false);
+            backups.start(false, request);
         }
 
         expected.addAll(List.of("0327T1200", "0327T1202_extra", "0327T1203_extra"));
@@ -177,7 +177,7 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
         Queue<Runnable> tasks = new ArrayDeque<>();
         worker = tasks::add;
         ScheduledBackups backups = startBroker(0);
-        backups.start(false);
+        backups.start(false, "");
 
         tasks.remove().run();
         assertThat(backups.state().isRunning()).isTrue();

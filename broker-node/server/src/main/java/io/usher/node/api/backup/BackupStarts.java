@@ -3,6 +3,7 @@ package io.usher.node.api.backup;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.field.FieldChecks;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ResponseHeader;
@@ -11,7 +12,7 @@ import io.usher.proto.v1.StartBackupsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,15 +32,15 @@ public final class BackupStarts extends BackupServiceGrpc.BackupServiceImplBase 
     }
 
     private final Calls calls;
-    private final Consumer<Boolean> own;
+    private final BiConsumer<Boolean, String> own;
     private final Supplier<List<OtherBroker>> others;
 
     /**
      * Serves one broker.
      *
-     * @param own starts its backup; with true, only if one is due
+     * @param own starts its backup, given only_if_due and the request id
      */
-    public BackupStarts(Calls calls, Consumer<Boolean> own, Supplier<List<OtherBroker>> others) {
+    public BackupStarts(Calls calls, BiConsumer<Boolean, String> own, Supplier<List<OtherBroker>> others) {
         this.calls = calls;
         this.own = own;
         this.others = others;
@@ -47,15 +48,16 @@ public final class BackupStarts extends BackupServiceGrpc.BackupServiceImplBase 
 
     @Override
     public void startBackups(StartBackupsRequest request, StreamObserver<StartBackupsResponse> observer) {
-        // The read refuses the call at once where the backups would fail for lack of a quorum.
-        calls.answer(
-                observer,
-                call -> call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
-                        .thenCompose(found -> start(request, call.header(found))));
+        calls.answer(observer, call -> {
+            new FieldChecks().checkRequestId(request.getRequestId()).result(() -> request);
+            // The read refuses the call where the backups would fail for lack of a quorum.
+            return call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
+                    .thenCompose(found -> start(request, call.header(found)));
+        });
     }
 
     private CompletionStage<StartBackupsResponse> start(StartBackupsRequest request, ResponseHeader header) {
-        own.accept(request.getOnlyIfDue());
+        own.accept(request.getOnlyIfDue(), request.getRequestId());
         CompletionStage<StartBackupsResponse.Builder> all = CompletableFuture.completedFuture(
                 StartBackupsResponse.newBuilder().setHeader(header));
         for (OtherBroker broker : others.get()) {

@@ -1,9 +1,9 @@
 // The scheduled backups of each broker, their schedule, and the download of the state.
 import { chosen } from "./address.js";
-import { Failure, call, stream } from "./api.js";
+import { Failure, stream } from "./api.js";
 import { may } from "./caller.js";
 import { editSection, isConfigured, readSection, removeSection } from "./config-form.js";
-import { Objection, announce, copyable, offer } from "./dialog.js";
+import { Objection, copyable, offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, state, table } from "./dom.js";
 import { withMenu } from "./menu.js";
 import { commandLine, optional } from "./shell.js";
@@ -75,8 +75,7 @@ function buttons(section) {
     return offer("Schedule backups", schedule(section, "Schedule backups", values), "primary");
   }
   return withMenu([
-    may("BackupService/StartBackups")
-      && element("button", { type: "button", class: "primary", onclick: backUpNow }, "Back up now"),
+    offer("Back up now", backUpNow(), "primary"),
     offer("Change schedule", schedule(section, "Change schedule", {})),
     offer("Turn off", {
       ...removeSection(section), title: "Turn off backups", verb: "Turn off", done: "Backups are off.",
@@ -109,18 +108,14 @@ function schedule(section, title, proposed) {
   };
 }
 
-// It changes no setting, so it needs no dialog.
-async function backUpNow() {
-  try {
-    const { unreachableBrokers: missed } = await call("BackupService/StartBackups", {});
-    announce(missed.length > 0 ? `Backups started, but ${missed.join(", ")} did not answer.` : "Backups started.");
-    dispatchEvent(new Event("changed"));
-  } catch (failure) {
-    if (!(failure instanceof Failure)) {
-      throw failure;
-    }
-    announce(`The backups could not be started. ${sentence(failure.message)}`);
-  }
+export function backUpNow() {
+  return {
+    title: "Back up now", verb: "Back up", method: "BackupService/StartBackups", hasNoDryRun: true,
+    about: "Every broker that answers takes an extra backup. It does not displace the daily ones.",
+    done: "Backups started.",
+    request: () => ({}),
+    command: () => ["backup", "now"]
+  };
 }
 
 /** @param {Section | undefined} section */
