@@ -2,6 +2,7 @@
 // Arguments: the console's address, and the file to save a backup to.
 import assert from "node:assert/strict";
 import { ADMINISTRATION } from "./administration-stories.mjs";
+import { backupsAreScheduledAndTakenOnRequest } from "./backup-stories.mjs";
 import { newPage, withBrowser } from "./browser.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
@@ -240,7 +241,8 @@ await withBrowser(async (browser) => {
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
-    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION, ...UPLOADS
+    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION, ...UPLOADS,
+    backupsAreScheduledAndTakenOnRequest
   ]) {
     await story(page, site).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

@@ -76,7 +76,7 @@ class ConsoleCommandsTest {
         }
     }
 
-    private static SampleBroker prepared() throws IOException {
+    private SampleBroker prepared() throws IOException {
         SampleBroker broker = new SampleBroker();
         usher(broker, "site upgrade --yes".split(" "));
         usher(
@@ -87,6 +87,8 @@ class ConsoleCommandsTest {
         usher(broker, "host add spare --pool=desks --agentless --machine=kvm:spare".split(" "));
         broker.commit(new CreateCredential(
                 new CredentialId("siem"), Role.REPORTER, Duration.ofDays(1), "1".repeat(64), "a".repeat(64)));
+        Path passphrase = Files.writeString(folder.resolve("passphrase"), "correct horse battery staple");
+        usher(broker, "backup", "schedule", "--passphrase-file=" + passphrase);
         registerStoppedGateway(broker);
         return broker;
     }

@@ -28,7 +28,8 @@ export function show({ site, securitySettings, sections }, { status }) {
     element("div", { class: "settings" },
       formCard("General", editSite(site)), formCard("Security", editSecurity(securitySettings)),
       formCard("Second factor", editSecondFactor(securitySettings)), addressCard(status.sharedAddress),
-      sections.map(sectionCard))
+      // Backups have their own page, which asks for the passphrase twice.
+      sections.filter((section) => section.id !== "backups").map(sectionCard))
   ];
 }
 
