@@ -108,8 +108,7 @@ public final class GatewayProcess implements AutoCloseable {
                 SocketDirectory.runtimeDirectory(System.getenv()),
                 config.portal().filter(portal -> portal.listen().isWildcard()).isPresent());
         node.sharedAddress = node.portal.map(portal -> new SharedAddressFollower(node.client, portal.tls(), virtualIp));
-        node.reports = Optional.of(new GatewayReports(
-                node.client, new GatewayDescription(config, BuildVersion.text(), virtualIp, node.site, node.trusted)));
+        node.report(config, virtualIp);
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
         ShutdownSignal.await(node, "gateway");
@@ -145,6 +144,16 @@ public final class GatewayProcess implements AutoCloseable {
             node.close();
             throw e;
         }
+    }
+
+    /** Adds a gateway that {@link #start} has returned to the site's list, without a part in the virtual IP. */
+    public void report(GatewayConfig config) {
+        report(config, new VirtualIp(Optional.empty(), false));
+    }
+
+    private void report(GatewayConfig config, VirtualIp virtualIp) {
+        reports = Optional.of(new GatewayReports(
+                client, new GatewayDescription(config, BuildVersion.text(), virtualIp, site, trusted)));
     }
 
     private Router router(String resource, GatewayConfig config) {

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.site;
 
+import com.google.protobuf.util.Durations;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
@@ -26,9 +27,6 @@ import org.slf4j.LoggerFactory;
 /** Runs the tests that the brokers hand out, each once and within a time limit. Thread-safe. */
 final class SectionTests implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SectionTests.class);
-
-    /** Shorter than the brokers wait, so that the step that hangs is named. */
-    private static final int TIMEOUT_SECONDS = 20;
 
     private final Map<String, Probe> probes = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<SiteConfigTestResult>> started = new ConcurrentHashMap<>();
@@ -79,12 +77,12 @@ final class SectionTests implements AutoCloseable {
             return steps;
         });
         try {
-            running.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            running.get(Durations.toMillis(test.getTimeout()), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             LOG.debug("the test of {} failed", test.getSection(), e);
             steps.fail(Sockets.errorMessage(Objects.requireNonNullElse(e.getCause(), e)));
         } catch (TimeoutException e) {
-            steps.fail("the test did not finish within " + TIMEOUT_SECONDS + " seconds");
+            steps.fail("no response before the test's time limit");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             steps.fail("the gateway is stopping");

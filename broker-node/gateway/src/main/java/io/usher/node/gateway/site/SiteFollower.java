@@ -41,7 +41,6 @@ public final class SiteFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SiteFollower.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final SiteClient brokers;
     private final String name;
@@ -142,7 +141,7 @@ public final class SiteFollower implements AutoCloseable {
                 .addAllOutcomes(tests.outcomes())
                 .build();
         try {
-            return brokers.call(GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(), request, TIMEOUT);
+            return brokers.call(GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(), request);
         } catch (CallFailedException e) {
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;

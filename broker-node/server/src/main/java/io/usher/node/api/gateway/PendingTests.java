@@ -1,10 +1,13 @@
 package io.usher.node.api.gateway;
 
 import com.google.common.collect.Maps;
+import com.google.protobuf.util.Durations;
 import io.usher.node.api.call.Call;
+import io.usher.node.replication.Deadline;
 import io.usher.proto.v1.GatewayTest;
 import io.usher.proto.v1.GatewayTestOutcome;
 import io.usher.proto.v1.SiteConfigTestResult;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +18,23 @@ import java.util.concurrent.TimeUnit;
 
 /** The tests that wait for gateways, in the memory of the primary. Thread-safe. */
 public final class PendingTests implements GatewayTests {
-    static final int MAX_TESTS = 8;
+    private static final int MAX_TESTS = 8;
 
-    /** A gateway polls every 2 seconds, and ends a test after 20. */
     private static final long TIMEOUT_MILLIS = 25_000;
-
     private static final long RESPONSE_MILLIS = 500;
+
+    /** A gateway gives up this much earlier, so that the step that hangs is named. */
+    private static final long REPORT_MILLIS = 1_500;
 
     private final Map<String, Pending> tests = new LinkedHashMap<>();
 
-    private record Pending(GatewayTest test, Map<String, CompletableFuture<SiteConfigTestResult>> results) {
+    private record Pending(
+            GatewayTest test, Deadline end, Map<String, CompletableFuture<SiteConfigTestResult>> results) {
+        GatewayTest withTimeLeft() {
+            long millis = Math.max(0, end.remaining().toMillis() - REPORT_MILLIS);
+            return test.toBuilder().setTimeout(Durations.fromMillis(millis)).build();
+        }
+
         Optional<CompletableFuture<SiteConfigTestResult>> awaited(String gateway) {
             return Optional.ofNullable(results.get(gateway)).filter(result -> !result.isDone());
         }
@@ -39,8 +49,9 @@ public final class PendingTests implements GatewayTests {
                     .toList());
         }
         long millis = Math.min(TIMEOUT_MILLIS, call.deadline().remaining().toMillis() - RESPONSE_MILLIS);
+        Deadline end = Deadline.after(Duration.ofMillis(Math.max(1, millis)));
         // A call that another broker forwards again joins its first attempt.
-        var results = tests.computeIfAbsent(test.getId(), id -> new Pending(test, await(gateways, millis)))
+        var results = tests.computeIfAbsent(test.getId(), id -> new Pending(test, end, await(gateways, millis)))
                 .results()
                 .values();
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
@@ -71,7 +82,7 @@ public final class PendingTests implements GatewayTests {
         }
         return CompletableFuture.completedFuture(tests.values().stream()
                 .filter(pending -> pending.awaited(gateway).isPresent())
-                .map(Pending::test)
+                .map(Pending::withTimeLeft)
                 .toList());
     }
 
