@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.Structs;
 import com.google.protobuf.util.Values;
+import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
@@ -15,16 +16,22 @@ import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Table;
 import io.usher.node.config.Address;
 import io.usher.node.nla.WindowsDomain;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.WindowsSection;
 import io.usher.proto.v1.CheckHostRequest;
 import io.usher.proto.v1.GetHostRequest;
+import io.usher.proto.v1.GetSiteConfigRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostCheckResult.Step;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
+import io.usher.proto.v1.SiteConfigSetting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,7 +70,7 @@ final class HostCheckCommand extends ReadCommand {
     @Option(
             names = "--domain",
             paramLabel = "DOMAIN",
-            description = "Windows domain of the user, as in a gateway's windows.domain.")
+            description = "Windows domain of the user. Default: the site's windows settings.")
     private Optional<String> domain = Optional.empty();
 
     @Option(
@@ -80,7 +87,7 @@ final class HostCheckCommand extends ReadCommand {
 
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
-        WindowsDomain windows = windowsDomain();
+        WindowsDomain given = windowsDomain();
         GetHostRequest request = GetHostRequest.newBuilder()
                 .setName(name)
                 .setConsistency(consistency())
@@ -90,6 +97,7 @@ final class HostCheckCommand extends ReadCommand {
         if (address.isEmpty()) {
             return checkByAgent(broker, printer);
         }
+        WindowsDomain windows = user.isPresent() && domain.isEmpty() ? siteDomain(broker) : given;
         List<Finding> findings = new HostCheck(
                         Address.parse(address),
                         Optional.of(host.getTrust().getTrusted()).filter(identity -> host.hasTrust()),
@@ -152,6 +160,23 @@ final class HostCheckCommand extends ReadCommand {
                 .setDetail(finding.detail())
                 .setRemedy(finding.advice().orElse(""))
                 .build();
+    }
+
+    /** Brokers of earlier releases have no configuration. */
+    private WindowsDomain siteDomain(BrokerClient broker) {
+        GetSiteConfigRequest request =
+                GetSiteConfigRequest.newBuilder().setConsistency(consistency()).build();
+        try {
+            var site = broker.call(SiteConfigServiceGrpc.getGetSiteConfigMethod(), request);
+            return WindowsSection.domain(new ConfigValues(site.getConfig().getSectionsList().stream()
+                    .flatMap(section -> section.getSettingsList().stream())
+                    .collect(Collectors.toMap(SiteConfigSetting::getKey, SiteConfigSetting::getValuesList))));
+        } catch (CallFailedException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+                return WindowsDomain.NONE;
+            }
+            throw e;
+        }
     }
 
     private WindowsDomain windowsDomain() {
