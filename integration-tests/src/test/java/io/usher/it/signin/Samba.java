@@ -128,16 +128,15 @@ final class Samba implements AutoCloseable {
         return new LDAPConnection(tls.getSocketFactory(), address, LDAPS_PORT, dn("Administrator"), ADMIN_PASSWORD);
     }
 
-    /** The section {@code directory} of the manual's Windows page, with this server and its files. */
-    String yamlOfManual() throws IOException {
+    /** The manual's command that connects the directory, without the program's name, for this server. */
+    String commandOfManual() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("usher.source"), "broker-node/docs/windows.md"));
-        int start = page.indexOf("  directory:\n");
-        return page.substring(start, page.indexOf("```", start))
-                .replaceAll("ldaps://[\\w.]+", "ldaps://" + address)
-                .replace("/etc/usher/corp-ca.crt", certificate.authority().toString())
-                .replace(
-                        "/etc/usher/directory.password",
-                        folder.resolve("password").toString());
+        int start = page.indexOf("site config set sign-in.directory");
+        return page.substring(start, page.indexOf("\n```", start))
+                .replaceAll("\\\\\\s+", "")
+                .replaceAll("ldaps://\\S+", "ldaps://" + address)
+                .replace("corp-ca.crt", certificate.authority().toString())
+                .replaceAll("--prompt (\\S+)", "--from-file $1=" + folder.resolve("password"));
     }
 
     /** The section {@code directory} below {@code sign-in:}, with the search account. */

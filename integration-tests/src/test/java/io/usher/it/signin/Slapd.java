@@ -122,7 +122,15 @@ public final class Slapd implements AutoCloseable {
                         + certificate.folder().resolve("password"));
     }
 
-    /** The same with LDAPS, where users bind as themselves. */
+    /** The same as arguments of {@code usher site config set}. */
+    public String settings() {
+        return ("KEY.servers=ldap://127.0.0.1:%d KEY.base=%s KEY.account=uid=usher,%s"
+                        + " --from-file KEY.ca=%s --from-file KEY.password=%s")
+                .replace("KEY", "sign-in.directory")
+                .formatted(port, BASE, BASE, certificate.authority(), certificate.folder().resolve("password"));
+    }
+
+    /** The section with LDAPS, where users bind as themselves. */
     public String yamlWithBindAs() {
         return yaml("ldaps://127.0.0.1:" + (port + 1), "bind-as: 'uid={user}," + BASE + "'");
     }

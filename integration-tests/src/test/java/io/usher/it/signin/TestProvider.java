@@ -148,7 +148,14 @@ public final class TestProvider implements AutoCloseable {
                 """.formatted(issuer, authority(), CLIENT, secretFile());
     }
 
-    Path authority() {
+    /** The same as arguments of {@code usher site config set}. */
+    public String settings() {
+        return "KEY.issuer=%s KEY.client-id=%s --from-file KEY.ca=%s --from-file KEY.client-secret=%s"
+                .replace("KEY", "sign-in.oidc")
+                .formatted(issuer, CLIENT, authority(), secretFile());
+    }
+
+    public Path authority() {
         return certificate.authority();
     }
 

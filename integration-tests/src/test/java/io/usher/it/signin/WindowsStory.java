@@ -115,7 +115,7 @@ final class WindowsStory {
         String domain = " --domain=corp.example --domain-controller=" + samba.address();
         assertThat(usher("host check freerdp", 0)).contains("the host chose NLA", "CredSSP version 6");
         assertThat(usher("host check old", 8)).containsPattern("TLS +FAILED +the host offers only TLS 1.0");
-        assertThat(check("member --user=vera@corp.example" + domain, password, 0))
+        assertThat(check("member --user=vera@corp.example", password, 0))
                 .contains("accepted vera@corp.example, using Kerberos");
         assertThat(check("member --user=CORP\\vera", NlaHosts.LOCAL_PASSWORD, 0))
                 .contains("accepted CORP\\vera, using NTLM");
@@ -152,20 +152,27 @@ final class WindowsStory {
         Path file = Files.writeString(site.folder().resolve("gateway.yaml"), """
                 brokers: ['%s']
                 portal: {listen: '127.0.0.1:%d'}
-                agentless-hosts: {listen: '127.0.0.1:%d'}
-                windows: {domain: corp.example, netbios-name: ACME, domain-controllers: [%s]}
-                sign-in:
-                %s%s    domains: [corp.example]
-                    windows-claim: account
-                """.formatted(
-                        brokers, port, port + 1, samba.address(), samba.yamlOfManual(), provider.yaml()));
+                """.formatted(brokers, port));
         String program = Installation.ofThisBuild().home().resolve("bin/usher").toString();
         OsProcess gateway = OsProcess.start(
                 "gateway",
                 List.of(program, "gateway", "--config=" + file),
                 site.folder().resolve("gateway.log"));
         site.<AutoCloseable>keep(() -> gateway.stop(Duration.ofSeconds(30)));
+        configure(provider, port + 1);
         return port;
+    }
+
+    private void configure(TestProvider provider, int agentlessPort) throws Exception {
+        Waiting.until(
+                "the gateway is up",
+                Duration.ofMinutes(1),
+                () -> usher("gateway list", 0).contains("UP"));
+        assertThat(usher(samba.commandOfManual(), 0)).contains("in Active Directory", "Domain Users");
+        String others = "site config set agentless-hosts.port=" + agentlessPort
+                + " windows.domain=corp.example windows.netbios-name=ACME windows.domain-controllers=" + samba.address()
+                + " sign-in.oidc.domains=corp.example sign-in.oidc.windows-claim=account " + provider.settings();
+        assertThat(usher(others, 0)).contains("the Kerberos port is open");
     }
 
     private void publish(String name, String address) {

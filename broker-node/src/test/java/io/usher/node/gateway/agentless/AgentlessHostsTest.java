@@ -26,7 +26,10 @@ import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.Site;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
+import io.usher.proto.v1.SiteConfigValue;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteRequest;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -173,6 +176,41 @@ class AgentlessHostsTest {
         }
     }
 
+    @Test
+    void theSiteOpensAndMovesThePortAndOtherChangesKeepConnections() throws Exception {
+        Address first = new Address("127.0.0.1", FreePorts.next(1));
+        try (GatewayProcess gateway = start(Optional.empty());
+                ServerSocket check = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            set("agentless-hosts.port", first.port());
+            awaitHostAt(first);
+            String session;
+            try (Socket alice = connect(gateway)) {
+                session = awaitState(Session.State.STATE_ACTIVE).getName();
+
+                set("agentless-hosts.check-port", check.getLocalPort());
+
+                check.setSoTimeout((int) TIMEOUT.toMillis());
+                check.accept().close();
+                alice.getOutputStream().write(0);
+                assertThat(alice.getInputStream().readNBytes(SCREEN_BYTES)).hasSize(SCREEN_BYTES);
+            }
+
+            Address second = new Address("127.0.0.1", FreePorts.next(1));
+            set("agentless-hosts.port", second.port());
+
+            awaitHostAt(second);
+            connect(gateway).close();
+            assertThat(awaitState(Session.State.STATE_DISCONNECTED).getName()).isEqualTo(session);
+        }
+    }
+
+    private void set(String key, int port) {
+        SiteConfigServiceGrpc.newBlockingStub(broker.api())
+                .updateSiteConfig(UpdateSiteConfigRequest.newBuilder()
+                        .addChanges(SiteConfigValue.newBuilder().setKey(key).addValues(String.valueOf(port)))
+                        .build());
+    }
+
     private void setLostAfter(Duration time) {
         SiteServiceGrpc.newBlockingStub(broker.api())
                 .updateSite(UpdateSiteRequest.newBuilder()
@@ -205,6 +243,11 @@ class AgentlessHostsTest {
     }
 
     private GatewayProcess gateway(Address place) throws IOException {
+        return start(Optional.of(
+                new GatewayConfig.Agentless(place, place, Optional.empty(), Optional.empty(), Optional.empty())));
+    }
+
+    private GatewayProcess start(Optional<GatewayConfig.Agentless> agentless) throws IOException {
         return GatewayProcess.start(new GatewayConfig(
                 List.of(new PublishedPort(new Address("127.0.0.1", 0), "desk")),
                 Optional.empty(),
@@ -214,8 +257,7 @@ class AgentlessHostsTest {
                 Optional.empty(),
                 new GatewayConfig.Clients(false, List.of()),
                 new GatewayConfig.Users(false, 100),
-                Optional.of(new GatewayConfig.Agentless(
-                        place, place, Optional.empty(), Optional.empty(), Optional.empty())),
+                agentless,
                 Optional.empty(),
                 LogThreshold.WARN));
     }

@@ -1,0 +1,80 @@
+package io.usher.it.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.node.gateway.directory.DirectoryProbe;
+import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.oidc.ProviderProbe;
+import io.usher.node.siteconfig.ProbeSteps;
+import io.usher.node.wire.FreePorts;
+import io.usher.proto.v1.SiteConfigTestResult;
+import io.usher.proto.v1.SiteConfigTestResult.Step;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests before saving name the step that fails. */
+class SignInProbesTest {
+    private static final URI REDIRECT = URI.create("https://desk.example/oidc/callback");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void ofADirectory() throws Exception {
+        try (TestDirectory server = TestDirectory.start("127.0.0.1", folder).user("vera", "x").group("sales", "vera");
+                TestDirectory foreign = TestDirectory.start("127.0.0.1", folder)) {
+            URI good = server.address("ldaps");
+            URI closed = URI.create("ldaps://127.0.0.1:" + FreePorts.next(1));
+
+            SiteConfigTestResult result = probe(server.settings(closed, good), "CORP\\Vera");
+            assertThat(failure(result)).contains("Connect to " + closed, "firewall");
+            assertThat(result.getUser()).isEqualTo("vera");
+            assertThat(result.getGroupsList()).containsExactly("sales");
+            for (URI insecure : List.of(foreign.address("ldaps"), server.address("plain"))) {
+                assertThat(failure(probe(server.settings(insecure), ""))).contains("Start TLS", "sign-in.directory.ca");
+            }
+            assertThat(failure(probe(server.settings(good), "*"))).contains("Find the user", "uid=*");
+
+            Files.writeString(server.passwordFile(), "outdated");
+            assertThat(failure(probe(server.settings(good, server.address("ldap")), "")))
+                    .startsWith("Bind")
+                    .doesNotContain("outdated");
+        }
+    }
+
+    @Test
+    void ofAProvider() throws Exception {
+        try (TestProvider provider = TestProvider.start("127.0.0.1", folder)) {
+            String yaml = provider.yaml();
+            assertThat(probe(yaml).getStepsList()).hasSize(5).noneMatch(Step::getFailed);
+            assertThat(failure(probe(yaml.replaceAll(" +ca: .*\n", "")))).contains("discovery", "TLS failed");
+            assertThat(failure(probe(yaml.replaceAll("issuer: .*", "$0/")))).startsWith("Compare the issuer");
+
+            Files.writeString(provider.secretFile(), "outdated");
+            assertThat(failure(probe(yaml))).contains("Authenticate the client", "invalid_client");
+        }
+    }
+
+    private static SiteConfigTestResult probe(DirectorySettings settings, String user) throws IOException {
+        ProbeSteps steps = new ProbeSteps();
+        new DirectoryProbe(settings, user, steps).run();
+        return steps.result();
+    }
+
+    private SiteConfigTestResult probe(String yaml) throws Exception {
+        ProbeSteps steps = new ProbeSteps();
+        new ProviderProbe(GatewayFile.portal(yaml, folder).oidc().orElseThrow(), REDIRECT, steps).run();
+        return steps.result();
+    }
+
+    private static String failure(SiteConfigTestResult result) {
+        List<Step> failed = result.getStepsList().stream().filter(Step::getFailed).toList();
+        assertThat(failed).hasSize(1);
+        return failed.get(0).getTitle() + ": " + failed.get(0).getDetail();
+    }
+}
