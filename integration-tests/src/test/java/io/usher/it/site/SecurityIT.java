@@ -3,6 +3,7 @@ package io.usher.it.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.usher.it.signin.Slapd;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -95,6 +96,14 @@ class SecurityIT {
             checks.hostAccountsGetRolesOnlyIfAllowed();
             checks.aPortalsKeyAloneOpensNoDesktop();
         }
+    }
+
+    /** The first to add the other brokers. */
+    @Test
+    @Order(100)
+    void allPortalsFollowTheSitesDirectoryAndProvider(@TempDir Path folder) throws Exception {
+        Slapd.assumeInstalled();
+        new DirectoryChecks(site, folder).allPortalsFollow();
     }
 
     @Test

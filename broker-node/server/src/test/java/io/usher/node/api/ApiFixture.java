@@ -35,6 +35,7 @@ import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.gateway.GatewayGrpc;
+import io.usher.node.api.gateway.PendingTests;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
@@ -91,6 +92,7 @@ public final class ApiFixture implements AutoCloseable {
     public final BrokerKey key = BrokerKey.ephemeral();
     public volatile Executor signing = Runnable::run;
     final Calls calls;
+    final PendingTests gatewayTests = new PendingTests();
     public final WatchStreams watches;
     final AgentNotices notices;
     final AgentGrpc agents;
@@ -159,6 +161,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(new HostGrpc(calls, watches))
                 .addService(new SessionGrpc(calls, tickets(), watches))
                 .addService(new HostIdentityGrpc(calls))
+                .addService(SampleConfig.forGateways(calls, broker, gatewayTests))
                 .addService(new HostHealthGrpc(calls, () -> List.of(new LocalAgents(calls, notices))))
                 .addService(new QueueGrpc(calls, waiting))
                 .addService(new ActionGrpc(calls))

@@ -1,6 +1,8 @@
 package io.usher.node.api;
 
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.gateway.GatewayConfigGrpc;
+import io.usher.node.api.gateway.GatewayTests;
 import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.configstore.ConfigStore;
@@ -55,5 +57,10 @@ public final class SampleConfig {
             result.setUser(user).addGroups("staff").addGroups("sales");
         }
         return result.build();
+    }
+
+    /** The service from which gateways read the same configuration. */
+    public static GatewayConfigGrpc forGateways(Calls calls, ReplicatedBroker broker, GatewayTests tests) {
+        return new GatewayConfigGrpc(calls, store(broker, KEYS), tests);
     }
 }

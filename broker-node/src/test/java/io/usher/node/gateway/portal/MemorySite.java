@@ -65,6 +65,15 @@ final class MemorySite implements AutoCloseable {
                 .config();
     }
 
+    /** Returns the arguments of {@code usher site config set} that connect the directory. */
+    String directorySettings() throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "secret");
+        return ("KEY.servers=ldaps://127.0.0.1:%d KEY.base=%s KEY.account=cn=usher"
+                        + " --from-file KEY.ca=%s/ca.crt --from-file KEY.password=%s")
+                .replace("KEY", "sign-in.directory")
+                .formatted(directory.getListenPort(), MemoryDirectory.BASE, folder, password);
+    }
+
     /** Returns its session. The agent shares only the screen of an account that this machine has. */
     String openShareableDesktop() {
         String user = System.getProperty("user.name");

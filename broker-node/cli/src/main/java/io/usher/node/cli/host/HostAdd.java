@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = {
             "Add an agentless host, such as a Windows machine.",
-            "A gateway with 'agentless-hosts.listen' must be running; it proxies the connections to the host. Other"
+            "Gateways proxy its connections after 'usher site config set agentless-hosts.port=3391'. Other"
                     + " hosts register when their agent starts."
         },
         footer = "  usher host add win7.example --pool old --agentless")
