@@ -1,0 +1,166 @@
+package io.usher.node.gateway.portal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.usher.node.config.option.Sources;
+import io.usher.node.gateway.config.GatewayConfig;
+import io.usher.node.gateway.config.GatewayConfiguration;
+import io.usher.node.gateway.portal.rdp.BrowserBytes;
+import io.usher.node.gateway.process.GatewayProcess;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.DirectorySection;
+import io.usher.node.wire.FreePorts;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
+import io.usher.proto.v1.TestSiteConfigRequest;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A portal whose settings are in the site's configuration. */
+@Timeout(300)
+class FollowedSettingsTest {
+    private static final JsonObject VERA = JsonObject.of("user", "vera", "password", MemorySite.PASSWORD);
+
+    private final int port = FreePorts.next(1);
+    private final String origin = "https://127.0.0.1:" + port;
+    private final List<GatewayProcess> gateways = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private MemorySite site;
+    private HttpClient browser;
+    private String cookie = "a=b";
+
+    @BeforeEach
+    void connectTheDirectory() throws Exception {
+        site = new MemorySite(folder);
+        browser = HttpClient.newBuilder().sslContext(site.tls.context).build();
+        site.addAccount("vera");
+        site.broker.usher("site config set --skip-test " + site.directorySettings());
+    }
+
+    @AfterEach
+    void stop() {
+        gateways.forEach(GatewayProcess::close);
+        site.close();
+    }
+
+    @Test
+    void desktopsAndConsoleLinksOutliveWrongSettings() throws Exception {
+        start(site.broker.address(), "");
+        cookie = PortalFixture.cookie(post("sign-in", VERA), "usher");
+        JsonObject launch = new JsonObject(post("launch", JsonObject.of("resource", "desk")).body());
+        TabClient tab = new TabClient(browser, port, origin, cookie);
+        tab.send(BrowserBytes.request(launch.getString("launch")));
+        tab.connect();
+
+        site.broker.usher("site config set --skip-test sign-in.directory.base=dc=gone agentless-hosts.port=" + port);
+
+        awaitShown("cannot listen on");
+        assertThat(post("sign-in", VERA).body()).contains("directory_failed");
+        site.broker.elapse(Duration.ofMinutes(6));
+        assertThat(post("visitor", JsonObject.of()).body()).contains("vera");
+
+        site.broker.usher("site config set --skip-test --unset sign-in.directory sign-in.host-accounts=false");
+
+        cookie = "a=b";
+        await().atMost(MemorySite.LIMIT).until(() -> post("visitor", JsonObject.of()).statusCode() == 503);
+        String link = site.broker.usher("console --url " + origin).replaceFirst(".*#sign-in=", "").strip();
+        assertThat(post("sign-in-link", JsonObject.of("token", link)).body()).contains("\"staff\":true");
+        assertThat(tab.reason).isNotDone();
+    }
+
+    @Test
+    void accountsAreCheckedAgainInTheSitesDirectory() throws Exception {
+        start(site.broker.address(), "");
+        cookie = PortalFixture.cookie(post("sign-in", VERA), "usher");
+
+        site.disableAccount("vera");
+        site.broker.elapse(Duration.ofMinutes(6));
+
+        await().atMost(MemorySite.LIMIT).until(() -> post("tiles", JsonObject.of()).statusCode() == 401);
+    }
+
+    @Test
+    void aFileWithAProviderKeepsTheSitesDirectoryOutAndIsNamed() throws Exception {
+        String issuer = "http://127.0.0.1:" + FreePorts.next(1);
+        start(site.broker.address(), "sign-in: {oidc: {issuer: '" + issuer + "', client-id: usher}}");
+
+        awaitShown("edge");
+        assertThat(post("sign-in", VERA).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aPortalOffersNoMethodBeforeItHasReadTheSettings() throws Exception {
+        start("127.0.0.1:" + FreePorts.next(1), "");
+
+        assertThat(post("visitor", JsonObject.of()).body()).contains("unavailable");
+    }
+
+    @Test
+    void aTestNamesTheStepThatHangsBeforeItsCallerGivesUp() throws Exception {
+        start(site.broker.address(), "");
+        await().atMost(MemorySite.LIMIT).until(() -> site.broker.usher("gateway list").contains("edge"));
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ConfigValues changes = ConfigValues.NONE
+                    .with(DirectorySection.SERVERS, "ldaps://127.0.0.1:" + silent.getLocalPort())
+                    .with(DirectorySection.PASSWORD, "secret");
+            TestSiteConfigRequest request = TestSiteConfigRequest.newBuilder()
+                    .setSection("sign-in.directory")
+                    .addAllChanges(changes.toProto())
+                    .build();
+
+            var response =
+                    site.client.call(SiteConfigServiceGrpc.getTestSiteConfigMethod(), request, Duration.ofSeconds(9));
+
+            assertThat(response.toString()).contains("Start TLS", "time limit");
+        }
+    }
+
+    private void awaitShown(String text) {
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> site.broker.usher("site config show -o json"), shown -> shown.contains(text));
+    }
+
+    private void start(String broker, String more) throws IOException {
+        Path file = Files.writeString(folder.resolve("edge.yaml"), """
+                brokers: ['%s']
+                gateway: {name: edge}
+                portal: {listen: '127.0.0.1:%d', certificate: %s/portal.crt, key: %s/portal.key}
+                %s
+                """.formatted(broker, port, folder, folder, more));
+        GatewayConfig config = new GatewayConfiguration()
+                .load(new Sources(Optional.of(file), Map.of(), Map.of()))
+                .config();
+        GatewayProcess gateway = GatewayProcess.start(config);
+        gateways.add(gateway);
+        gateway.report(config);
+    }
+
+    private HttpResponse<String> post(String route, JsonObject body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(origin + "/api/" + route))
+                .headers("origin", origin, "content-type", "application/json", "cookie", cookie)
+                .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
+                .build();
+        return browser.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+}
