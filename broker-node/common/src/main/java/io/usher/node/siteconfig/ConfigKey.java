@@ -1,5 +1,11 @@
 package io.usher.node.siteconfig;
 
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_BOOLEAN;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_CHOICE;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_LIST;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_MULTILINE;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_TEXT;
+
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
@@ -9,7 +15,6 @@ import io.usher.node.config.option.RawValue;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
 import io.usher.proto.v1.SiteConfigSetting;
-import io.usher.proto.v1.SiteConfigSetting.Type;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -30,14 +35,14 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
 
     /** A key with the name, type, default and help of an option. */
     public static <T> ConfigKey<T> of(String label, Option<T> option) {
-        Type scalar = option.type().equals(OptionTypes.BOOLEAN) ? Type.TYPE_BOOLEAN : Type.TYPE_TEXT;
+        var scalar = option.type().equals(OptionTypes.BOOLEAN) ? TYPE_BOOLEAN : TYPE_TEXT;
         return new ConfigKey<>(
                 option,
                 SiteConfigSetting.newBuilder()
                         .setKey(option.key())
                         .setLabel(label)
                         .setHelp(String.join(" ", option.purpose()))
-                        .setType(option.type() instanceof ListType<?> ? Type.TYPE_LIST : scalar)
+                        .setType(option.type() instanceof ListType<?> ? TYPE_LIST : scalar)
                         .addAllDefaultValues(items(option.defaultText().orElse("")))
                         .addAllExampleValues(items(option.example()))
                         .build());
@@ -69,12 +74,12 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
 
     /** The same key for the content of a text file. */
     public ConfigKey<T> multiline() {
-        return with(description.toBuilder().setType(Type.TYPE_MULTILINE));
+        return with(description.toBuilder().setType(TYPE_MULTILINE));
     }
 
     /** The same key with the words that its type accepts, for forms. */
     public ConfigKey<T> choices(String... words) {
-        return with(description.toBuilder().setType(Type.TYPE_CHOICE).addAllChoices(List.of(words)));
+        return with(description.toBuilder().setType(TYPE_CHOICE).addAllChoices(List.of(words)));
     }
 
     /** The same key as one that few sites need. */
@@ -105,8 +110,8 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
      * @throws IllegalArgumentException with a message that contains no secret
      */
     public T parse(List<String> texts) {
-        boolean isList = description.getType() == Type.TYPE_LIST;
-        boolean isMultiline = description.getType() == Type.TYPE_MULTILINE;
+        boolean isList = description.getType() == TYPE_LIST;
+        boolean isMultiline = description.getType() == TYPE_MULTILINE;
         if (!isList && texts.size() != 1) {
             throw new IllegalArgumentException("takes one value, found " + texts.size());
         }

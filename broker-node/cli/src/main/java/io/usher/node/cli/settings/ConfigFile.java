@@ -1,5 +1,8 @@
 package io.usher.node.cli.settings;
 
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_LIST;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_MULTILINE;
+
 import com.google.common.collect.Maps;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.siteconfig.ServedConfig;
@@ -7,7 +10,6 @@ import io.usher.node.cli.siteconfig.ValueText;
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
 import io.usher.proto.v1.SiteConfigSetting;
-import io.usher.proto.v1.SiteConfigSetting.Type;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -125,14 +127,14 @@ final class ConfigFile {
             }
             return Optional.empty();
         }
-        if (setting.getType() == Type.TYPE_LIST && one.value() instanceof RawValue.Items list) {
+        if (setting.getType() == TYPE_LIST && one.value() instanceof RawValue.Items list) {
             return Optional.of(list.items().stream().map(ConfigFile::text).toList());
         }
         String text = text(one.value());
-        if (setting.getType() == Type.TYPE_MULTILINE && !text.contains("\n")) {
+        if (setting.getType() == TYPE_MULTILINE && !text.contains("\n")) {
             throw new IllegalArgumentException("expected the content of a file, found one line; " + advice);
         }
-        return Optional.of(ValueText.split(setting, setting.getType() == Type.TYPE_MULTILINE ? text + "\n" : text));
+        return Optional.of(ValueText.split(setting, setting.getType() == TYPE_MULTILINE ? text + "\n" : text));
     }
 
     private static String text(RawValue value) {

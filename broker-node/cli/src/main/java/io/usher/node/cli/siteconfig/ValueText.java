@@ -1,12 +1,14 @@
 package io.usher.node.cli.siteconfig;
 
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_LIST;
+import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_MULTILINE;
+
 import com.google.common.base.Splitter;
 import io.usher.node.config.SizeText;
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.proto.v1.SiteConfigSetting;
-import io.usher.proto.v1.SiteConfigSetting.Type;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ public final class ValueText {
 
     /** The value, or the items of a list that are separated by commas or line breaks. */
     public static List<String> split(SiteConfigSetting setting, String text) {
-        return setting.getType() == Type.TYPE_LIST
+        return setting.getType() == TYPE_LIST
                 ? Splitter.onPattern("[,\\n]").trimResults().omitEmptyStrings().splitToList(text)
                 : List.of(text);
     }
@@ -49,7 +51,7 @@ public final class ValueText {
         if (lines.isEmpty()) {
             throw new IOException("it is empty");
         }
-        if (setting.getType() == Type.TYPE_MULTILINE || setting.getType() == Type.TYPE_LIST) {
+        if (setting.getType() == TYPE_MULTILINE || setting.getType() == TYPE_LIST) {
             return split(setting, normalized(text) + "\n");
         }
         if (lines.size() > 1) {
@@ -65,7 +67,7 @@ public final class ValueText {
 
     /** Whether a key that is no secret has this value already. */
     public static boolean isCurrent(SiteConfigSetting setting, List<String> values) {
-        return setting.getType() == Type.TYPE_MULTILINE
+        return setting.getType() == TYPE_MULTILINE
                 ? normalized(String.join("", values)).equals(normalized(String.join("", setting.getValuesList())))
                 : values.equals(setting.getValuesList());
     }
