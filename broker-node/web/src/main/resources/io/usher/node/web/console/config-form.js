@@ -45,9 +45,9 @@ export function isConfigured({ settings }) {
 /**
  * The dry run goes to the brokers alone. Only the test contacts other servers, and only after a click.
  * @param {Section} section
- * @param {{ title?: string, verb?: string, values?: Values }} more values are proposals, by key
+ * @param {{ title?: string, values?: Values }} more values are proposals, by key
  */
-export function editSection(section, { title = section.title, verb = "Save", values: proposed = {} } = {}) {
+export function editSection(section, { title = section.title, values: proposed = {} } = {}) {
   const { fields: own, edits } = partOf({},
     section.settings.map((setting) => settingPart({ ...setting, help: withLabels(section, setting.help) })));
   const changes = async (/** @type {Values} */ values) => {
@@ -62,7 +62,10 @@ export function editSection(section, { title = section.title, verb = "Save", val
     { name: "skipTest", label: "Save although the test failed", kind: "flag", when: () => test.hasFailed }
   ];
   return {
-    ...base, title, verb, fields, about: section.help, done: "Saved. The machines follow within seconds.",
+    ...base, title, verb: "Save", fields, about: section.help,
+    get done() {
+      return test.foundNoMachine ? "Saved without a test: no running machine uses these settings." : "Saved.";
+    },
     attach: (/** @type {HTMLFormElement} */ form) => {
       test.attach(form, () => valuesOf(form, fields));
       form.querySelector("fieldset")?.append(...form.querySelectorAll("[data-field=skipTest], [data-field=lockout]"));
@@ -131,7 +134,7 @@ function guarded(section) {
 function labelled(section, { violations, message }) {
   const faults = violations.map(({ field, description }) =>
     section.settings.some(({ key }) => key === field) ? `${field}: ${description}` : description);
-  return withLabels(section, faults.join("; ") || message);
+  return withLabels(section, faults.join("; ").replace(/: (?=is |must |requires |conflicts )/g, " ") || message);
 }
 
 /**

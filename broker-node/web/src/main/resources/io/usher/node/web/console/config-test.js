@@ -14,6 +14,8 @@ const TIMEOUT = 45_000;
 export class SectionTest {
   /** Whether a test has failed in this dialog. */
   hasFailed = false;
+  /** Whether the latest test had no machine to run on. */
+  foundNoMachine = false;
   /** Rises with each edit and each test, so that a late result is not taken for that of the present values. */
   #generation = 0;
   #passedGeneration = -1;
@@ -105,7 +107,8 @@ export class SectionTest {
     try {
       const request = { section: this.#section.id, changes: await this.#changes(values), user };
       const { failed, results } = await ask("SiteConfigService/TestSiteConfig", request, TIMEOUT);
-      const verdict = results.length === 0
+      this.foundNoMachine = results.length === 0;
+      const verdict = this.foundNoMachine
         ? state("warning", "Nothing was tested: no running machine uses these settings.")
         : state(failed ? "bad" : "good", failed ? "The test failed." : "The test passed.");
       return { failed, contents: [element("p", null, verdict), report(results)] };

@@ -1,5 +1,7 @@
 // The settings of the whole site: its own, those for security, and each section of its configuration.
+import { link } from "./address.js";
 import { ask } from "./api.js";
+import { may } from "./caller.js";
 import { editSection, isConfigured, machineNote, readSections, removeSection } from "./config-form.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
@@ -54,9 +56,11 @@ function addressCard(address) {
 function sectionCard(section) {
   const isSet = isConfigured(section);
   const note = (/** @type {string} */ level, /** @type {string} */ text) => element("p", null, state(level, text));
-  return card(section.title,
-    actions(withMenu(
-      [offer(isSet ? "Edit" : "Set up", editSection(section)), isSet && offer("Remove", removeSection(section))])),
+  // The form on that page asks for the passphrase twice.
+  const edit = section.id === "backups"
+    ? may("BackupService/SaveBackup") && element("a", { href: link({ view: "backups" }) }, "Schedule")
+    : offer(isSet ? "Edit" : "Set up", editSection(section));
+  return card(section.title, actions(withMenu([edit, isSet && offer("Remove", removeSection(section))])),
     section.machines.map((one) => note(one.state === "STATE_FAILED" ? "bad" : "warning", machineNote(one))),
     section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
     isSet
