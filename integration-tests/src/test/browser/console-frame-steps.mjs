@@ -53,7 +53,7 @@ async function whileLoading(page, steps) {
 export async function thePreviousPageCannotBeClickedWhileTheNextLoads(page) {
   await visit(page, "Pools");
   await whileLoading(page, async () => {
-    await page.getByRole("navigation").getByRole("link", { name: "Hosts" }).click();
+    await page.getByRole("navigation").getByRole("link", { name: "Hosts", exact: true }).click();
     await page.locator("nav [aria-current]", { hasText: "Hosts" }).waitFor();
     assert.equal(await page.getByRole("main").innerText(), "Loading…");
   });
