@@ -89,6 +89,8 @@ public final class SectionTests {
     }
 
     static TestSiteConfigResponse run(BrokerClient broker, String section, List<SiteConfigValue> changes, String user) {
+        // The client divides a timeout among the brokers, and would begin a slow test again at the next one.
+        Duration timeout = TIMEOUT.multipliedBy(broker.settings().servers().size());
         return broker.call(
                 SiteConfigServiceGrpc.getTestSiteConfigMethod(),
                 TestSiteConfigRequest.newBuilder()
@@ -96,7 +98,7 @@ public final class SectionTests {
                         .addAllChanges(changes)
                         .setUser(user)
                         .build(),
-                Collections.max(List.of(TIMEOUT, broker.settings().timeout())));
+                Collections.max(List.of(timeout, broker.settings().timeout())));
     }
 
     static Table table(TestSiteConfigResponse outcome, Printer printer) {
