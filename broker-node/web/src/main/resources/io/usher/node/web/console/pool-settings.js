@@ -36,7 +36,7 @@ export async function read() {
 export function show(defaults, { pools, hasMorePools }) {
   const buttons = offers("PoolService/UpdatePool", (pool) =>
     [offer("Edit", editPool(pool, defaults)), offer("Power", editPower(pool)), offer("Delete", deletePool(pool))]);
-  const wrapped = columns(defaults).map((column) => ({ ...column, kind: "wrapped" }));
+  const wrapped = columns(defaults).map((column) => ({ ...column, kind: `wrapped ${column.kind ?? ""}` }));
   return [
     heading("Pools", offer("New pool", newPool())),
     remark("Values marked “site” are inherited from the site. A host can have its own seats and timeouts."),
@@ -50,7 +50,7 @@ export function show(defaults, { pools, hasMorePools }) {
 
 /**
  * @param {Defaults} defaults
- * @returns {{ head: string, cell: (pool: Pool) => unknown }[]}
+ * @returns {{ head: string, kind?: string, cell: (pool: Pool) => unknown }[]}
  */
 function columns(defaults) {
   const timeout = (/** @type {"disconnectedTimeout" | "lingerTimeout"} */ field) => (/** @type {Pool} */ pool) =>
@@ -74,8 +74,8 @@ function columns(defaults) {
     },
     { head: "Idle timeout", cell: ({ idleTimeout }) => timeoutText(idleTimeout ?? 0) },
     { head: "Disconnected timeout", cell: timeout("disconnectedTimeout") },
-    { head: "Linger timeout", cell: timeout("lingerTimeout") },
-    { head: "Min. open hosts", cell: ({ minOpenHosts }) => count(minOpenHosts) },
+    { head: "Linger timeout", kind: "wide", cell: timeout("lingerTimeout") },
+    { head: "Min. open hosts", kind: "wide", cell: ({ minOpenHosts }) => count(minOpenHosts) },
     { head: "Power", cell: powerSummary }
   ];
 }
