@@ -52,6 +52,10 @@ final class PowerCommands {
         if (PowerReview.isDue(view, view.now(), REVIEW) && chance.percent(40)) {
             return REVIEW;
         }
+        List<HostLoad> overloads = overloads(view);
+        if (!overloads.isEmpty() && chance.percent(30)) {
+            return new ReportLoads(overloads);
+        }
         int kind = chance.between(1, 24);
         if (kind <= 3 || (powered.size() < 3 && kind <= 12) || powered.isEmpty()) {
             return giveMachine(view);
@@ -77,6 +81,16 @@ final class PowerCommands {
         return kind == 16
                 ? new MarkHostOff(host.id(), order)
                 : new ReportPower(host.id(), order, chance.percent(30) ? Optional.of("no answer") : Optional.empty());
+    }
+
+    /** Loads that are left to chance are hardly ever too high just when a user is assigned under auto-power. */
+    private static List<HostLoad> overloads(BrokerView view) {
+        return view.pools().stream()
+                .filter(pool -> pool.settings().powerPolicy().autoscale())
+                .flatMap(pool -> view.hostsOf(pool.id()).stream())
+                .filter(host -> host.status().load().overloadedSince().isEmpty())
+                .map(host -> new HostLoad(host.id(), host.incarnation(), 1000, 1L << 30, 1L << 30, view.applied()))
+                .toList();
     }
 
     private Command giveMachine(BrokerView view) {
