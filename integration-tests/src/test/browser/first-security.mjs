@@ -1,6 +1,6 @@
 // The defenses of a new site, with real PAM and a real desktop: SiteSecurityStories.
 import assert from "node:assert/strict";
-import { awaitScreen, awaitTerminal, open, run, signIn, usher, withPage } from "./installed-site.mjs";
+import { awaitScreen, awaitTerminal, enterCode, open, signIn, usher, withPage } from "./installed-site.mjs";
 import { changePassword } from "./new-password-steps.mjs";
 
 const [story, portal, otherPortal, user, password] = process.argv.slice(2);
@@ -30,9 +30,7 @@ async function onlyACodeLeadsToTheDesktop(page) {
   await page.locator("#qr").waitFor();
   assert.equal(await statusOf(page, "launch", { resource: "terminal" }), 401);
   const secret = (await page.locator("#secret").innerText()).replaceAll(" ", "");
-  const { stdout: code } = await run("oathtool", ["--totp", "--base32", secret]);
-  await page.getByLabel("Six-digit code").fill(code.trim());
-  await page.keyboard.press("Enter");
+  await enterCode(page, secret);
   await changePassword(page, "chosen after the code", "You must choose a longer password");
   await open(page, "terminal");
   await awaitTerminal(page);

@@ -42,6 +42,22 @@ export async function signIn(page, portal, user, password) {
   await page.getByRole("button", { name: "Sign in" }).click();
 }
 
+// Enrolls an authenticator app after the password, and returns its secret.
+export async function enrollApp(page) {
+  await page.getByRole("button", { name: "Use an authenticator app" }).click();
+  await page.locator("#qr").waitFor();
+  const secret = (await page.locator("#secret").innerText()).replaceAll(" ", "");
+  await enterCode(page, secret);
+  return secret;
+}
+
+export async function enterCode(page, secret, when = "now") {
+  const field = page.getByLabel("Six-digit code");
+  await field.waitFor();
+  await field.fill((await run("oathtool", ["--totp", "--base32", `--now=${when}`, secret])).stdout.trim());
+  await page.keyboard.press("Enter");
+}
+
 export async function open(page, title) {
   await page.getByRole("link", { name: title, exact: true }).click();
   await awaitScreen(page);

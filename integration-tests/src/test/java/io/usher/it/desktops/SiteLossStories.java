@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A site loses its brokers for good while a user works. */
 @Stories
 @Tag("desktops")
 class SiteLossStories {
-    private static final String BACKUP = " site.backup --passphrase-file passphrase";
+    private static final String PASSPHRASE = "kept in the password manager";
 
     /** Once Xfce is up, replaces the maximized terminal by three windows side by side. */
     private static final String ARRANGE = """
@@ -36,15 +38,32 @@ class SiteLossStories {
 
     @Test
     @Destructive
-    void aDesktopOutlivesTheFirstBrokerAndThenAllOfThem() throws IOException {
+    void aBackupScheduledInTheConsoleRestoresTheSiteAndADesktopOutlivesAllBrokers(@TempDir Path folder)
+            throws Exception {
         LabServer first = site.brokers().get(0);
         Hypervisor spare = site.spare();
         spare.tearDown();
-        LabUser alice = site.newUser("alice");
-        OpenSession session = OpenSession.start(site, alice);
-        first.type("head -c 24 /dev/urandom | base64 >passphrase && usher backup save --timeout 60s" + BACKUP);
-        first.copyTo(spare.server(), "site.backup");
-        first.copyTo(spare.server(), "passphrase");
+        OpenSession session = OpenSession.start(site, site.newUser("alice"));
+        try (ConsoleAdministration administration = new ConsoleAdministration(site, folder)) {
+            administration.prepareTheSite();
+            administration.replaceCarolsPhone();
+            administration.scheduleBackups(PASSPHRASE);
+            first.type("cp $(ls -t /var/lib/usher-backups/*.backup | head -n 1) site.backup");
+            first.copyTo(spare.server(), "site.backup");
+            administration.undoSignInSettings();
+
+            loseUnderAnOpenTab(first, session.user());
+            session.reconnect();
+
+            site.brokers().subList(1, 3).forEach(LabServer::close);
+
+            restore(spare.server(), first.address());
+            session.reconnect();
+            administration.carolOpensHerApplication("https://" + first.address() + "/");
+        }
+    }
+
+    private void loseUnderAnOpenTab(LabServer first, LabUser alice) throws IOException {
         RunningScript browser =
                 site.startBrowser("first-desktop.mjs", site.portal(0), site.portal(1), alice.password());
         browser.awaitOutput("the desktop is shown");
@@ -55,18 +74,13 @@ class SiteLossStories {
         // Only for the screenshot that ends the script, so it cannot fail the story.
         site.inSession(alice, "setsid -f sh -c '" + ARRANGE + "' >/dev/null 2>&1");
         browser.awaitSuccess();
-        session.reconnect();
-
-        site.brokers().subList(1, 3).forEach(LabServer::close);
-
-        restore(spare.server(), first.address());
-        session.reconnect();
     }
 
     /** Nothing is done on the host or on the administrator's machine. */
     private void restore(LabServer spare, String address) {
         site.lab().changeAddress(spare, address);
-        assertThat(spare.type("usher site restore" + BACKUP)).contains("Site bremen is restored");
+        spare.type("echo " + PASSPHRASE + " >passphrase");
+        assertThat(spare.type("usher site restore site.backup --passphrase-file passphrase")).contains("Site bremen is restored");
         spare.awaitLog("usher-broker", "host h1 registered");
         spare.fetchFromPortal("https://" + address + "/healthz");
     }

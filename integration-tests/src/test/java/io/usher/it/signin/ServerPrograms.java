@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds and starts servers from Debian's packages. */
@@ -37,8 +38,27 @@ final class ServerPrograms {
 
     /** The same for another loopback address. */
     static OsProcess listening(List<String> command, InetSocketAddress address, Path log) throws IOException {
+        return start(command, log, process -> accepts(address));
+    }
+
+    /** The same for an IPv4 server that may be in another network namespace, where this process cannot connect. */
+    static OsProcess listeningInItsNamespace(List<String> command, int port, Path log) throws IOException {
+        String listener = ":%04X 00000000:0000 0A".formatted(port);
+        return start(command, log, process -> sockets(process).contains(listener));
+    }
+
+    private static String sockets(OsProcess process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/net/tcp"));
+        } catch (IOException e) {
+            // It has ended, which the caller reports with its log.
+            return "";
+        }
+    }
+
+    private static OsProcess start(List<String> command, Path log, Predicate<OsProcess> listens) throws IOException {
         OsProcess process = OsProcess.start(command.get(0), command, log);
-        Waiting.until(process + " listens", Duration.ofMinutes(1), () -> !process.isAlive() || accepts(address));
+        Waiting.until(process + " listens", Duration.ofMinutes(1), () -> !process.isAlive() || listens.test(process));
         if (!process.isAlive()) {
             throw new AssertionError(command + " has ended:\n" + Files.readString(log));
         }

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Debian's OpenLDAP server with a password policy, on loopback. It has {@code carol}, who is in {@code staff} through
- * {@code accounting}; {@code rita}, whose password was reset; and {@code luke}, whom an administrator has locked.
+ * Debian's OpenLDAP server with a password policy. It has {@code carol}, who is in {@code staff} through
+ * {@code accounting}; {@code hanna} in {@code help-desk}; {@code rita}, whose password was reset; and {@code luke},
+ * whom an administrator has locked.
  */
 public final class Slapd implements AutoCloseable {
     private static final String BASE = "dc=corp,dc=example";
@@ -58,6 +60,10 @@ public final class Slapd implements AutoCloseable {
             objectClass: groupOfNames
             member: uid=carol,BASE
 
+            dn: cn=help-desk,BASE
+            objectClass: groupOfNames
+            member: uid=hanna,BASE
+
             dn: cn=staff,BASE
             objectClass: groupOfNames
             member: cn=accounting,BASE
@@ -80,7 +86,13 @@ public final class Slapd implements AutoCloseable {
 
     /** Starts it with the same password for every account. */
     public static Slapd start(Path parent, String password) throws IOException, GeneralSecurityException {
-        TestCertificate certificate = TestCertificate.withRsa("127.0.0.1", parent);
+        return start(parent, password, "127.0.0.1", List.of());
+    }
+
+    /** The same at an address of the network namespace that the command prefix enters. */
+    public static Slapd start(Path parent, String password, String host, List<String> prefix)
+            throws IOException, GeneralSecurityException {
+        TestCertificate certificate = TestCertificate.withRsa(host, parent);
         Path folder = certificate.folder();
         Files.writeString(folder.resolve("password"), password);
         Path configuration = Files.writeString(
@@ -91,6 +103,7 @@ public final class Slapd implements AutoCloseable {
                 ENTRIES.replace("BASE", BASE)
                         + account("usher", password, "")
                         + account("carol", password, "")
+                        + account("hanna", password, "")
                         + account("rita", password, "pwdReset: TRUE\n")
                         + account("ruth", password, "pwdReset: TRUE\n")
                         + account("rosa", password, "pwdReset: TRUE\n")
@@ -103,10 +116,21 @@ public final class Slapd implements AutoCloseable {
                 .awaitEnd(Duration.ofMinutes(1));
         assertThat(status).as(Files.readString(log)).isZero();
         int port = FreePorts.next(2);
-        String addresses = "ldap://127.0.0.1:" + port + " ldaps://127.0.0.1:" + (port + 1);
+        String addresses = "ldap://" + host + ":" + port + " ldaps://" + host + ":" + (port + 1);
+        List<String> command = new ArrayList<>(prefix);
         // With a debug level it stays in the foreground.
-        List<String> command = List.of(slapd, "-d", "stats", "-f", "" + configuration, "-h", addresses);
-        return new Slapd(certificate, port, ServerPrograms.listening(command, port + 1, log));
+        command.addAll(List.of(slapd, "-d", "stats", "-f", "" + configuration, "-h", addresses));
+        return new Slapd(certificate, port, ServerPrograms.listeningInItsNamespace(command, port + 1, log));
+    }
+
+    /** The port for StartTLS. */
+    public int port() {
+        return port;
+    }
+
+    /** The certificate of its CA. */
+    public Path authority() {
+        return certificate.authority();
     }
 
     private static String account(String name, String password, String more) {
