@@ -14,6 +14,11 @@ import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.TestSiteConfigRequest;
 import io.vertx.core.json.JsonObject;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.usher.node.gateway.site.BypassWarning;
+import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -107,6 +112,23 @@ class FollowedSettingsTest {
 
         awaitShown("edge");
         assertThat(post("sign-in", VERA).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aGatewayWarnsThatItsRdpPortBypassesTheSitesDirectory() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(BypassWarning.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            start(site.broker.address(), "ports: ['127.0.0.1:" + FreePorts.next(1) + "=desk']");
+
+            // The answer waits for the settings.
+            post("visitor", JsonObject.of());
+            assertThat(lines.list).singleElement().asString().contains("bypasses the site's sign-in");
+        } finally {
+            logger.detachAppender(lines);
+        }
     }
 
     @Test

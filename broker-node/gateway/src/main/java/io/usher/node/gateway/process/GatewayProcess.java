@@ -19,6 +19,7 @@ import io.usher.node.gateway.portal.Portal;
 import io.usher.node.gateway.portal.PortalRenewal;
 import io.usher.node.gateway.portal.SocketDirectory;
 import io.usher.node.gateway.site.AgentlessFollower;
+import io.usher.node.gateway.site.BypassWarning;
 import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
@@ -138,6 +139,7 @@ public final class GatewayProcess implements AutoCloseable {
             if (config.monitoring().isPresent()) {
                 node.monitor(config.monitoring().get());
             }
+            BypassWarning.follow(config, node.site);
             node.site.start();
             return node;
         } catch (IOException e) {
