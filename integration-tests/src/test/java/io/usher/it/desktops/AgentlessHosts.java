@@ -29,6 +29,7 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
     static final int SHADOW_COLOUR = 0xc02020;
     static final int AGENT_CHECK_PORT = 3333;
     static final String MONITORING = "127.0.0.1:7489";
+    private static final String CA_FILE = "hosts-ca.crt";
 
     static AgentlessHosts addTo(HostLab lab) {
         TrialSite site = lab.site();
@@ -38,6 +39,7 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
         site.run("resource create agentless --pool=agentless");
         // No story cuts h1 off from the brokers.
         Authority ca = startGateway(lab.h1(), lab.cluster());
+        site.run("site config set windows-exporter.pools=agentless --from-file windows-exporter.ca=" + lab.h1().log(CA_FILE));
         site.run("security update --verify-agentless-hosts");
         site.run("host add " + xrdp.address() + ":" + DesktopHost.SESSION_PORT
                 + " --id=xrdp --pool=agentless --agentless");
@@ -72,7 +74,7 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
 
     private static Authority startGateway(DesktopHost machine, TestCluster cluster) {
         Authority ca = Authority.create("Hosts", Instant.now(), Duration.ofDays(1));
-        Path caFile = machine.log("hosts-ca.crt");
+        Path caFile = machine.log(CA_FILE);
         try {
             PemFiles.writeCertificate(caFile, ca.credentials().certificate());
         } catch (IOException e) {
@@ -87,8 +89,6 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
                         "--agentless-hosts-listen=" + machine.address() + ":3392",
                         "--agentless-hosts-check-port=" + AGENT_CHECK_PORT,
                         "--agentless-hosts-ca=" + caFile,
-                        "--windows-exporter-pools=agentless",
-                        "--windows-exporter-ca=" + caFile,
                         "--monitoring-listen=" + MONITORING,
                         "--brokers="
                                 + cluster.endpoints().stream()

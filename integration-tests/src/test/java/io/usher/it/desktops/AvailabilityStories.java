@@ -196,12 +196,13 @@ class AvailabilityStories {
 
     private void configureGateways(String balancer) {
         site.afterStory(machines::awaitHealthy);
+        site.usher("site config set agentless-hosts.port=3391");
+        site.afterStory(() -> site.usher("site config unset agentless-hosts"));
         for (LabServer machine : site.brokers()) {
             machine.type("""
                     cp %1$s gateway.yaml
                     echo 'clients: {balancers: [%2$s]}' >>%1$s
-                    echo 'agentless-hosts: {listen: "0.0.0.0:3391", advertise: "%3$s:3391"}' >>%1$s
-                    """.formatted(GATEWAY_FILE, balancer, machine.address()));
+                    """.formatted(GATEWAY_FILE, balancer));
             site.afterStory(
                     () -> machine.type("cp gateway.yaml " + GATEWAY_FILE + " && systemctl restart usher-gateway"));
         }
