@@ -21,7 +21,7 @@ import { editPool } from "./pool-form.js";
 import { trustHost } from "./host-trust.js";
 import { editPower } from "./power-form.js";
 import { resetHost, setMachine, startHost, stopHost } from "./power.js";
-import { edit, publish, withdraw } from "./publish.js";
+import { edit, publish, withdraw } from "./resource-form.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { editSchedule } from "./schedule-form.js";
 import { commandLine } from "./shell.js";

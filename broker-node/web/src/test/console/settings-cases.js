@@ -8,7 +8,7 @@ import { defaults } from "./fields.js";
 import { deleteFolder, editFolder, newFolder } from "./folder-form.js";
 import { addWindowsHost, assignOwner, editHost, moveHost, releaseHost } from "./host-forms.js";
 import { deletePool, editPool } from "./pool-form.js";
-import { edit, publish } from "./publish.js";
+import { edit, publish } from "./resource-form.js";
 import { editSecondFactor, editSecurity, editSite, removeAddress, setAddress } from "./site-forms.js";
 
 const { config, pools, resources } = Object.assign({}, ...JSON.parse(readFileSync("site.json")));

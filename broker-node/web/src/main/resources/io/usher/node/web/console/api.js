@@ -1,31 +1,20 @@
 // Calls of the API: JSON over HTTP, to the broker or the portal that this page came from.
 import { CALLS, MESSAGES } from "./contract.js";
 import { chosen } from "./address.js";
+import { deadlineHeader, reasonOf, violationsOf } from "./connect.js";
 
-/** @type {Record<string, string[]>} */
-const REQUEST_FIELDS = CALLS;
-/** @type {Record<string, Record<string, string>>} */
-const MESSAGE_FIELDS = MESSAGES;
-
-const TIMEOUT = 10_000;
+const PATIENCE = 10_000;
 // Between two messages. A backup may have to wait for another one.
 const STREAM_TIMEOUT = 60_000;
 
-// A call that failed.
+// A call that failed; the code is one of the Connect protocol, or "unreachable". The facts are the
+// metadata of the error, by name.
 export class Failure extends Error {
-  /** The API's error reason, such as LOCKOUT. */
-  reason = "";
-  /** @type {{ field: string, description: string }[]} */
-  violations = [];
-
-  /**
-   * @param {string} code one of the Connect protocol, or "unreachable"
-   * @param {string} message
-   * @param {Record<string, string>} facts the metadata of the error
-   */
-  constructor(code, message, facts = {}) {
+  constructor(code, message, facts = {}, details = []) {
     super(message);
     this.code = code;
+    this.reason = reasonOf(details);
+    this.violations = violationsOf(details);
     this.facts = facts;
   }
 }
@@ -33,7 +22,7 @@ export class Failure extends Error {
 // Session storage ends with the tab, and no other page can read it.
 export const token = {
   get: () => sessionStorage.getItem("token") ?? "",
-  set: (/** @type {string} */ text) => sessionStorage.setItem("token", text),
+  set: (text) => sessionStorage.setItem("token", text),
   forget: () => sessionStorage.removeItem("token")
 };
 
@@ -45,25 +34,17 @@ export function now() {
   return Date.now() + ahead;
 }
 
-/**
- * Reads the state of the asked broker, also without a primary. The answer has every field.
- * @param {string} method
- * @param {object} request
- * @param {number} [timeout] in milliseconds, for a call that takes longer than most
- */
-export async function ask(method, request = {}, timeout = undefined) {
-  const unknown = Object.keys(request).filter((field) => !REQUEST_FIELDS[method].includes(field));
+// Reads the state of the asked broker, also without a primary. The answer has every field.
+export async function ask(method, request = {}, timeout) {
+  const unknown = Object.keys(request).filter((field) => !CALLS[method].includes(field));
   if (unknown.length > 0) {
     throw new Error(`${method} is not asked with ${unknown}: see contract.js`);
   }
-  const fresh = REQUEST_FIELDS[method].includes("consistency") ? { consistency: "READ_CONSISTENCY_STALE" } : {};
+  const fresh = CALLS[method].includes("consistency") ? { consistency: "READ_CONSISTENCY_STALE" } : {};
   return call(method, { ...request, ...fresh }, timeout);
 }
 
-/**
- * Null for an unknown or forgotten object, and for a text that only looks like an id, as 0042-12 does.
- * @param {Promise<any>} answer
- */
+// Null for an unknown or forgotten object, and for a text that only looks like an id, as 0042-12 does.
 export function present(answer) {
   return answer.catch((failure) => {
     if (failure instanceof Failure && (failure.code === "not_found" || failure.code === "invalid_argument")) {
@@ -73,15 +54,10 @@ export function present(answer) {
   });
 }
 
-/**
- * Makes any call. Changes are made by dialog.js alone.
- * @param {string} method
- * @param {object} request
- * @param {number} [timeout]
- */
+// Makes any call. Changes are made by dialog.js alone.
 export async function call(method, request, timeout) {
-  const response = await send(method, request, AbortSignal.timeout(timeout ?? TIMEOUT), timeout);
-  const date = Date.parse(response.headers.get("date") ?? "");
+  const response = await send(method, request, AbortSignal.timeout(timeout ?? PATIENCE), timeout);
+  const date = Date.parse(response.headers.get("date"));
   if (date) {
     ahead = date - Date.now();
   }
@@ -95,10 +71,7 @@ export async function call(method, request, timeout) {
   return read(`${method.slice(method.indexOf("/") + 1)}Response`, answer);
 }
 
-/**
- * Yields the messages of a stream, which is a JSON text sequence. Whether it is complete shows in its last message.
- * @param {string} method
- */
+// Yields the messages of a stream, which is a JSON text sequence. Whether it is complete shows in its last message.
 export async function* stream(method) {
   const stop = new AbortController();
   const giveUp = () => stop.abort(new Error("the broker stopped sending"));
@@ -117,20 +90,19 @@ export async function* stream(method) {
       yield read(`${method.slice(method.indexOf("/") + 1)}Response`, json);
     }
   } catch (error) {
-    throw error instanceof Failure ? error : new Failure("unreachable", `the connection broke: ${messageOf(error)}`);
+    throw error instanceof Failure ? error : new Failure("unreachable", `the connection broke: ${error.message}`);
   } finally {
     clearTimeout(timer);
     stop.abort();
   }
 }
 
-/** @param {Response} response */
 async function* jsonTexts(response) {
-  const reader = /** @type {ReadableStream} */ (response.body).pipeThrough(new TextDecoderStream()).getReader();
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
     const texts = (rest + chunk.value).split("\x1e");
-    rest = texts.pop() ?? "";
+    rest = texts.pop();
     yield* texts.filter(Boolean).map((text) => JSON.parse(text));
   }
   if (rest) {
@@ -138,36 +110,16 @@ async function* jsonTexts(response) {
   }
 }
 
-/**
- * @param {{ code?: string, message?: string, details?: { debug?: any }[] }} error
- * @param {number} status
- */
 function failureOf({ code = "unknown", message, details = [] }, status) {
-  const { reason = "", metadata } = details.find(({ debug }) => debug?.reason)?.debug ?? {};
-  const violations = details.flatMap(({ debug }) => debug?.fieldViolations ?? []);
+  const facts = details.find(({ debug }) => debug?.reason)?.debug.metadata;
+  const faults = violationsOf(details).map(({ description }) => description);
   // The reason in brackets is for programs.
-  const text = violations.map(({ description }) => description).join("; ") || message?.replace(/ \[[A-Z_]+]$/, "");
-  const failure = new Failure(code, text || `the broker returned HTTP ${status}`, metadata);
-  return Object.assign(failure, { reason, violations });
+  const text = faults.join("; ") || message?.replace(/ \[[A-Z_]+]$/, "");
+  return new Failure(code, text || `the broker returned HTTP ${status}`, facts, details);
 }
 
-/** @param {unknown} error */
-function messageOf(error) {
-  return /** @type {Error} */ (error).message;
-}
-
-/**
- * @param {string} method
- * @param {object} request
- * @param {AbortSignal} signal
- * @param {number} [timeout] replaces the server's default deadline
- */
 async function send(method, request, signal, timeout) {
-  /** @type {Record<string, string>} */
-  const headers = { "content-type": "application/json", "connect-protocol-version": "1" };
-  if (timeout) {
-    headers["connect-timeout-ms"] = `${timeout}`;
-  }
+  const headers = { "content-type": "application/json", "connect-protocol-version": "1", ...deadlineHeader(timeout) };
   if (token.get()) {
     headers.authorization = `Bearer ${token.get()}`;
   }
@@ -177,29 +129,20 @@ async function send(method, request, signal, timeout) {
   try {
     return await fetch(`usher.v1.${method}`, { method: "POST", headers, body: JSON.stringify(request), signal });
   } catch (error) {
-    throw new Failure("unreachable", messageOf(error));
+    throw new Failure("unreachable", error.message);
   }
 }
 
-/**
- * JSON may omit fields with their default value, and has long numbers as texts.
- * @param {string} message
- * @param {any} json
- * @returns {any}
- */
+// JSON may omit fields with their default value, and has long numbers as texts.
 function read(message, json) {
-  return Object.fromEntries(Object.entries(MESSAGE_FIELDS[message] ?? {}).map(([field, kind]) => [
+  return Object.fromEntries(Object.entries(MESSAGES[message] ?? {}).map(([field, kind]) => [
     field,
     kind.endsWith("[]")
-      ? (json?.[field] ?? []).map((/** @type {unknown} */ one) => value(kind.slice(0, -2), one))
+      ? (json?.[field] ?? []).map((one) => value(kind.slice(0, -2), one))
       : value(kind, json?.[field])
   ]));
 }
 
-/**
- * @param {string} kind
- * @param {any} json
- */
 function value(kind, json) {
   switch (kind) {
     case "text": return json ?? "";

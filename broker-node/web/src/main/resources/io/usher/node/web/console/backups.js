@@ -10,7 +10,7 @@ import { commandLine, optional } from "./shell.js";
 import { clock, count, many, sentence } from "./words.js";
 
 /** @typedef {import("./config-form.js").Section} Section */
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /**
  * @typedef {{ broker: string, error: string, backups: { scheduled: boolean, running: boolean, count: number,
  *   latestTime: number, latestFile: string, latestBytes: number, overdue: boolean, error: string,

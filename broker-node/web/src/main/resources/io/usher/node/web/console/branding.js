@@ -2,7 +2,7 @@
 import { ask } from "./api.js";
 import { Objection, offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, renew } from "./dom.js";
-import { valuesOf } from "./fields.js";
+import { valuesOf } from "./controls.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { option, optional } from "./shell.js";
 

@@ -2,7 +2,7 @@
 import { ask } from "./api.js";
 import { SectionTest } from "./config-test.js";
 import { Objection } from "./dialog.js";
-import { valuesOf } from "./fields.js";
+import { valuesOf } from "./controls.js";
 import { isSame, jsonOf, optionsOf, partOf } from "./form.js";
 import { itemsOf } from "./kinds.js";
 import { option, optional } from "./shell.js";
@@ -18,7 +18,7 @@ import { id, sentence } from "./words.js";
  * @typedef {{ id: string, title: string, help: string, settings: Setting[], testable: boolean, testsUser: boolean,
  *   machines: Machine[], etag: string, catalog?: Section[] }} Section
  */
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {import("./api.js").Failure} Failure */
 
 /**
@@ -195,7 +195,7 @@ function settingPart(setting) {
 
 /**
  * @param {Setting} setting
- * @returns {Partial<import("./fields.js").Field>}
+ * @returns {Partial<import("./controls.js").Field>}
  */
 function controlFor({ type, secret, isSet, values, defaultValues, exampleValues, choices }) {
   const value = values.join("\n").replaceAll("\r", "").trim();

@@ -4,7 +4,7 @@ import { Objection } from "./dialog.js";
 import { bdi, element, remark, renew, state } from "./dom.js";
 import { id, sentence } from "./words.js";
 
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {{ title: string, failed: boolean, detail: string }} Step */
 /** @typedef {{ machine: string, steps: Step[], user: string, groups: string[] }} Result */
 

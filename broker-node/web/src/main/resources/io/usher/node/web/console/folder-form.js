@@ -5,7 +5,7 @@ import { jsonOf, optionsOf, partOf, update } from "./form.js";
 import { TEXT, reference } from "./kinds.js";
 import { id } from "./words.js";
 
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {import("./access-form.js").Filter & { name: string, displayName: string, parent: string }} Folder */
 
 const NEW = { ...EVERYONE, name: "", displayName: "", parent: "" };

@@ -9,8 +9,8 @@
 import { Objection } from "./dialog.js";
 import { optional } from "./shell.js";
 
-/** @typedef {import("./fields.js").Field} Field */
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Field} Field */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {typeof import("./contract.js").MESSAGES} Messages */
 
 /**

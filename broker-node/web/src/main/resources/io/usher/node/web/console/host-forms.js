@@ -7,7 +7,7 @@ import { isDedicated } from "./pool-form.js";
 import { option } from "./shell.js";
 import { id, isolated } from "./words.js";
 
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {{ name: string, pool: string, agentlessAddress: string }} Host */
 /** @typedef {{ name: string, host: string, pool: string, user: string, device: string, usedTime: number }} Binding */
 

@@ -6,7 +6,7 @@ import { id, plain } from "./words.js";
 /**
  * @template [T=any] the value, as api.js reads it
  * @typedef {object} Kind
- * @property {Partial<import("./fields.js").Field>} control
+ * @property {Partial<import("./controls.js").Field>} control
  * @property {(value: T) => string | boolean | string[]} show
  * @property {(input: any) => T} parse may throw an Objection
  * @property {(value: T) => unknown} [json] if a request has the value in another form

@@ -35,7 +35,8 @@ export function read({ page, named }) {
  */
 export function show({ bindings, nextPageToken }, { pools }, choice) {
   const dedicated = pools.filter(isDedicated);
-  const buttons = offers("BindingService/DeleteBinding", (binding) => offer("Release", releaseHost(binding)));
+  const buttons = offers("BindingService/DeleteBinding",
+    (/** @type {Binding} */ binding) => offer("Release", releaseHost(binding)));
   return [
     heading("Dedicated hosts", dedicated.length > 0 && offer("Assign a host", assignOwner(dedicated), "primary")),
     remark(dedicated.length > 0

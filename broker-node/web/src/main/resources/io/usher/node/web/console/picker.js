@@ -1,6 +1,6 @@
 // The part of the publish dialog that offers a pool's installed applications, and fills in the form from one of them.
 import { bdi, element, remark, renew, state } from "./dom.js";
-import { controlIn } from "./fields.js";
+import { controlIn } from "./controls.js";
 import { iconOf, listApplications } from "./installed.js";
 
 /** @typedef {import("./installed.js").Application} Application */

@@ -34,7 +34,7 @@ export async function read() {
  * @param {{ pools: Pool[], hasMorePools: boolean }} site
  */
 export function show(defaults, { pools, hasMorePools }) {
-  const buttons = offers("PoolService/UpdatePool", (pool) =>
+  const buttons = offers("PoolService/UpdatePool", (/** @type {Pool} */ pool) =>
     [offer("Edit", editPool(pool, defaults)), offer("Power", editPower(pool)), offer("Delete", deletePool(pool))]);
   const wrapped = columns(defaults).map((column) => ({ ...column, kind: `wrapped ${column.kind ?? ""}` }));
   return [

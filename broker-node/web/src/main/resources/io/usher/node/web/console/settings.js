@@ -37,7 +37,7 @@ export function show({ site, securitySettings, sections }, { status }) {
 
 /**
  * @param {string} title
- * @param {import("./dialog.js").Change & { fields: import("./fields.js").Field[] }} change
+ * @param {import("./change.js").Change & { fields: import("./controls.js").Field[] }} change
  */
 function formCard(title, change) {
   return card(title, actions(offer("Edit", change)), facts(summaryOf(change.fields)));

@@ -5,7 +5,7 @@ import { DURATION, FLAG, LIMIT, SWITCH, TEXT, choice, list, pairs, timeout } fro
 import { timeoutConsequences } from "./pool-form.js";
 import { option } from "./shell.js";
 
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 
 const ADVANCED = { group: "Advanced" };
 const DOMAINS = choice("USER_DOMAINS_", { DROP: "Ignored", KEEP: "Part of the name" });

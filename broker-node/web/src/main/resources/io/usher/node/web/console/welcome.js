@@ -5,7 +5,7 @@ import { offer } from "./dialog.js";
 import { element, heading, remark, state } from "./dom.js";
 import { troubles } from "./health.js";
 import { addMachine } from "./join.js";
-import { publish } from "./publish.js";
+import { publish } from "./resource-form.js";
 import { troubleList } from "./verdict.js";
 
 // What the site has so far; null once it has a host and has published something, or while it has no primary.

@@ -1,6 +1,7 @@
 // Changes of published desktops and applications. See dialog.js and form.js.
 import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
-import { controlIn, idField, valuesOf } from "./fields.js";
+import { controlIn, valuesOf } from "./controls.js";
+import { idField } from "./fields.js";
 import { isSame, jsonOf, optionsOf, partOf, update } from "./form.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { hostWarnings, iconOf } from "./installed.js";
@@ -10,7 +11,7 @@ import { ICONS } from "./resource-icons.js";
 import { option } from "./shell.js";
 import { id, plain } from "./words.js";
 
-/** @typedef {import("./fields.js").Values} Values */
+/** @typedef {import("./controls.js").Values} Values */
 /** @typedef {import("./form.js").Part} Part */
 /** @typedef {{ pools: { name: string }[], folders: { name: string }[] }} Site */
 /**
