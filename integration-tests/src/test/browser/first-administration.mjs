@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { connectDirectory, fill, publishApplication, requireSecondFactor } from "./administration-steps.mjs";
 import { scheduleBackups } from "./backup-stories.mjs";
 import { newPage } from "./browser.mjs";
-import { act, confirm, row, visit } from "./console-steps.mjs";
+import { act, confirm, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { resetSecondFactor } from "./help-desk-steps.mjs";
 import { awaitTerminal, enrollApp, enterCode, open, signIn, usher, withPage } from "./installed-site.mjs";
 
@@ -20,6 +20,8 @@ async function openConsole(page) {
 async function prepare(page) {
   const [servers, ca] = rest;
   await openConsole(page);
+  await page.getByRole("img", { name: /^CPU: .+ Memory: peak \d+ %/ }).locator("canvas").waitFor();
+  await fitsEverywhere(page, "installed-overview");
   const directory = { servers, ca, base: BASE, account: `uid=usher,${BASE}`, password, user: "carol" };
   assert.ok((await connectDirectory(page, directory)).includes("accounting"));
   await requireSecondFactor(page);
