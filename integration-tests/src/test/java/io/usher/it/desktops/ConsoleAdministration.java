@@ -18,12 +18,17 @@ final class ConsoleAdministration implements AutoCloseable {
     ConsoleAdministration(InstalledSite site, Path folder) throws IOException, GeneralSecurityException {
         this.site = site;
         carol = site.newUser("carol");
-        directory = Slapd.start(folder, carol.password(), WORKSTATION, site.lab().intoClientNetwork());
+        directory =
+                Slapd.start(folder, carol.password(), WORKSTATION, site.lab().intoClientNetwork());
     }
 
     /** Connects the directory, requires a second factor, and publishes an application to Carol's group. */
     void prepareTheSite() throws IOException {
-        play("prepare", site.portal(0), "ldap://" + WORKSTATION + ":" + directory.port(), directory.authority().toString());
+        play(
+                "prepare",
+                site.portal(0),
+                "ldap://" + WORKSTATION + ":" + directory.port(),
+                directory.authority().toString());
     }
 
     /** Carol and the help desk use another portal than the administrator. */

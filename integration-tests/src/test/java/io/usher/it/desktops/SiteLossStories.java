@@ -80,7 +80,8 @@ class SiteLossStories {
     private void restore(LabServer spare, String address) {
         site.lab().changeAddress(spare, address);
         spare.type("echo " + PASSPHRASE + " >passphrase");
-        assertThat(spare.type("usher site restore site.backup --passphrase-file passphrase")).contains("Site bremen is restored");
+        assertThat(spare.type("usher site restore site.backup --passphrase-file passphrase"))
+                .contains("Site bremen is restored");
         spare.awaitLog("usher-broker", "host h1 registered");
         spare.fetchFromPortal("https://" + address + "/healthz");
     }

@@ -26,7 +26,9 @@ class SignInProbesTest {
 
     @Test
     void ofADirectory() throws Exception {
-        try (TestDirectory server = TestDirectory.start("127.0.0.1", folder).user("vera", "x").group("sales", "vera");
+        try (TestDirectory server = TestDirectory.start("127.0.0.1", folder)
+                        .user("vera", "x")
+                        .group("sales", "vera");
                 TestDirectory foreign = TestDirectory.start("127.0.0.1", folder)) {
             URI good = server.address("ldaps");
             URI closed = URI.create("ldaps://127.0.0.1:" + FreePorts.next(1));
@@ -73,7 +75,8 @@ class SignInProbesTest {
     }
 
     private static String failure(SiteConfigTestResult result) {
-        List<Step> failed = result.getStepsList().stream().filter(Step::getFailed).toList();
+        List<Step> failed =
+                result.getStepsList().stream().filter(Step::getFailed).toList();
         assertThat(failed).hasSize(1);
         return failed.get(0).getTitle() + ": " + failed.get(0).getDetail();
     }

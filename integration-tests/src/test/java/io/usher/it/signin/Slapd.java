@@ -151,7 +151,12 @@ public final class Slapd implements AutoCloseable {
         return ("KEY.servers=ldap://127.0.0.1:%d KEY.base=%s KEY.account=uid=usher,%s"
                         + " --from-file KEY.ca=%s --from-file KEY.password=%s")
                 .replace("KEY", "sign-in.directory")
-                .formatted(port, BASE, BASE, certificate.authority(), certificate.folder().resolve("password"));
+                .formatted(
+                        port,
+                        BASE,
+                        BASE,
+                        certificate.authority(),
+                        certificate.folder().resolve("password"));
     }
 
     /** The section with LDAPS, where users bind as themselves. */

@@ -33,7 +33,8 @@ record DirectoryChecks(SetUpSite site, Path folder) {
             connectDirectory(slapd);
             switchToProvider(provider);
             for (String machine : List.of("m1", "m2")) {
-                assertThat(site.machine(machine).log("gateway") + site.machine(machine).log("broker"))
+                assertThat(site.machine(machine).log("gateway")
+                                + site.machine(machine).log("broker"))
                         .doesNotContain(PASSWORD);
             }
         } finally {
@@ -44,8 +45,8 @@ record DirectoryChecks(SetUpSite site, Path folder) {
     }
 
     private void connectDirectory(Slapd slapd) throws Exception {
-        Machine.Result refused =
-                site.machine("home").attempt("site config set " + slapd.settings().replace("base=", "base=ou=gone,"));
+        Machine.Result refused = site.machine("home")
+                .attempt("site config set " + slapd.settings().replace("base=", "base=ou=gone,"));
         assertThat(refused.exit()).isNotZero();
         assertThat(refused.output()).contains("Read the base DN", "there is no entry ou=gone");
         assertThat(site.usher("site config set --user carol " + slapd.settings()))
@@ -75,7 +76,8 @@ record DirectoryChecks(SetUpSite site, Path folder) {
     }
 
     private String signInAt(TestProvider provider, String machine) throws Exception {
-        HttpClient atPortal = site.browser(machine).cookieHandler(new CookieManager()).build();
+        HttpClient atPortal =
+                site.browser(machine).cookieHandler(new CookieManager()).build();
         HttpClient atProvider = HttpClient.newBuilder()
                 .sslContext(TrustSource.context(Optional.of(new TrustSource.InFile(provider.authority()))))
                 .build();

@@ -41,7 +41,8 @@ record PortalCertificateChecks(SetUpSite site, Path folder) {
         site.usher("site install-certificate " + pfxIn(folder) + " --name " + ORDERED_NAME);
         try (Pebble pebble = new Pebble(Files.createDirectory(folder.resolve("pebble")))) {
             assertThat(visit("m1", UPLOADED_NAME, folder.resolve("root.crt")).certificate())
-                    .isEqualTo(visit("m2", UPLOADED_NAME, folder.resolve("root.crt")).certificate());
+                    .isEqualTo(visit("m2", UPLOADED_NAME, folder.resolve("root.crt"))
+                            .certificate());
 
             pebble.start(portal("m2"), Duration.ofDays(90));
             site.usher("site config set portal.acme.directory=" + pebble.directory());

@@ -84,8 +84,7 @@ public final class RotationDecider {
             return inAnotherPhase(command.completed());
         }
         // A machine may have joined since the primary looked. It tries again.
-        boolean waits = command.completed() == RotationPhase.CLIENTS
-                && new Holders(view, context.now()).isAnyWaiting();
+        boolean waits = command.completed() == RotationPhase.CLIENTS && new Holders(view, context.now()).isAnyWaiting();
         return waits ? Ruling.done() : next(present.get());
     }
 

@@ -58,6 +58,10 @@ public record ProgramCredential(
         UnaryOperator<CredentialKey> limit =
                 key -> key.authoritySha256().equals(authoritySha256) ? key : key.expiringBy(now);
         return new ProgramCredential(
-                id, role, lifetime, limit.apply(current), previous.stream().map(limit).toList());
+                id,
+                role,
+                lifetime,
+                limit.apply(current),
+                previous.stream().map(limit).toList());
     }
 }

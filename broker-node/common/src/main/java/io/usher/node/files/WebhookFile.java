@@ -31,6 +31,7 @@ public record WebhookFile(URI address, List<Header> headers) {
                 throw new IllegalArgumentException("a header has a name or value that HTTP does not allow", e);
             }
         }
+
         @Override
         public String toString() {
             return name;

@@ -64,7 +64,8 @@ public final class Pkcs12 {
         } catch (UnrecoverableKeyException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            if (e.getCause() instanceof UnrecoverableKeyException || e.toString().contains("wrong password")) {
+            if (e.getCause() instanceof UnrecoverableKeyException
+                    || e.toString().contains("wrong password")) {
                 return Optional.empty();
             }
             String cause = Objects.requireNonNullElse(e.getMessage(), "it ends too early");

@@ -18,7 +18,8 @@ public sealed interface TrustSource {
     static SSLContext context(Optional<TrustSource> source) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, source.isPresent() ? new TrustManager[] {source.get().load()} : null, null);
+            context.init(
+                    null, source.isPresent() ? new TrustManager[] {source.get().load()} : null, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot set up TLS: " + e.getMessage(), e);

@@ -13,7 +13,8 @@ import java.util.List;
 class Pkcs12FuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> seeds() throws Exception {
-        Credentials own = Authority.create("desk", Instant.now(), Duration.ofDays(1)).credentials();
+        Credentials own =
+                Authority.create("desk", Instant.now(), Duration.ofDays(1)).credentials();
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("desk", own.key(), "x".toCharArray(), new X509Certificate[] {own.certificate()});

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that seal the site's secrets. The first secret makes one, and the brokers pass it to each other outside
- * the log. Thread-safe.
+ * The keys that seal the site's secrets. The first secret makes one, and the brokers pass it to each other outside the
+ * log. Thread-safe.
  */
 public final class FactorKeys {
 

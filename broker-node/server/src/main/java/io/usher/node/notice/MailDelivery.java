@@ -166,14 +166,22 @@ final class MailDelivery {
         String literal = (local instanceof Inet6Address ? "IPv6:" : "") + InetAddresses.toAddrString(local);
         Properties properties = new Properties();
         properties.putAll(Map.of(
-                "mail.smtp.localhost", "[" + literal + "]",
-                "mail.smtp.starttls.required", encryption == Encryption.STARTTLS,
-                "mail.smtp.ssl.socketFactory", tls,
-                "mail.smtp.ssl.checkserveridentity", true,
-                "mail.smtp.auth", values.isSet(MailSection.USER),
-                "mail.smtp.auth.mechanisms", "PLAIN LOGIN",
-                "mail.smtp.sendpartial", true,
-                "mail.smtp.quitwait", false));
+                "mail.smtp.localhost",
+                "[" + literal + "]",
+                "mail.smtp.starttls.required",
+                encryption == Encryption.STARTTLS,
+                "mail.smtp.ssl.socketFactory",
+                tls,
+                "mail.smtp.ssl.checkserveridentity",
+                true,
+                "mail.smtp.auth",
+                values.isSet(MailSection.USER),
+                "mail.smtp.auth.mechanisms",
+                "PLAIN LOGIN",
+                "mail.smtp.sendpartial",
+                true,
+                "mail.smtp.quitwait",
+                false));
         return properties;
     }
 
@@ -185,7 +193,8 @@ final class MailDelivery {
             // The server's reply may quote what it was sent.
             return "the server refused the account, or supports neither PLAIN nor LOGIN";
         }
-        String text = Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "connection failed");
+        String text =
+                Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "connection failed");
         return Identifier.sanitizeText(text, MAX_REPLY).strip();
     }
 

@@ -13,8 +13,8 @@ public interface Receiver {
     /**
      * Delivers a notification.
      *
-     * @return why it was not delivered, in a few words that every user may read: without a webhook's address,
-     *     headers and answer, which may hold secrets; empty when it was delivered
+     * @return why it was not delivered, in a few words that every user may read: without a webhook's address, headers
+     *     and answer, which may hold secrets; empty when it was delivered
      */
     Optional<String> tell(Message message);
 }

@@ -106,7 +106,9 @@ class GatewayConfigGrpcTest {
     }
 
     private CompletableFuture<List<SiteConfigTestResult>> run(Duration time) {
-        return api.gatewayTests.run(api.calls.open(time), TEST, List.of("gateways/gw1")).toCompletableFuture();
+        return api.gatewayTests
+                .run(api.calls.open(time), TEST, List.of("gateways/gw1"))
+                .toCompletableFuture();
     }
 
     private void save() {

@@ -210,7 +210,9 @@ class SiteTargetTest {
         server.start();
         servers.register(() -> server.stop(0));
         return ConfigValues.NONE
-                .with(WebhookSection.URL, "https://127.0.0.1:" + server.getAddress().getPort() + "/s3cret")
+                .with(
+                        WebhookSection.URL,
+                        "https://127.0.0.1:" + server.getAddress().getPort() + "/s3cret")
                 .with(WebhookSection.HEADERS, "Authorization: Bearer t0ken\r\n\r\n")
                 .with(WebhookSection.CA, identity.authority());
     }

@@ -31,9 +31,7 @@ import picocli.CommandLine.ParameterException;
             "Each broker writes to /var/lib/usher-backups on its machine. One file and the passphrase are enough for"
                     + " 'usher site restore'. Options that you leave out keep their values."
         },
-        footer = {
-            "  usher backup schedule",
-            "  usher backup schedule --time 23:00 --time-zone Europe/Berlin --keep 14"
+        footer = {"  usher backup schedule", "  usher backup schedule --time 23:00 --time-zone Europe/Berlin --keep 14"
         })
 public final class BackupScheduleCommand extends ChangeCommand {
     @Option(

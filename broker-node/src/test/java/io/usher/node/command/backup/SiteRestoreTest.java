@@ -164,7 +164,8 @@ class SiteRestoreTest {
     void restoringOnlyTheStateWithoutTheKeysNamesSiteRestore() throws IOException {
         MoreFiles.deleteDirectoryContents(tls(Service.BROKER).path());
 
-        Run run = usher("backup", "restore", "site.backup", "--config=" + folders().configuration(Service.BROKER));
+        Run run = usher(
+                "backup", "restore", "site.backup", "--config=" + folders().configuration(Service.BROKER));
 
         assertThat(run.code()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).hasLineCount(1).contains("run 'usher site restore site.backup'");

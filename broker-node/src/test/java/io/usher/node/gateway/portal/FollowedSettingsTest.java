@@ -3,22 +3,21 @@ package io.usher.node.gateway.portal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.GatewayConfiguration;
 import io.usher.node.gateway.portal.rdp.BrowserBytes;
 import io.usher.node.gateway.process.GatewayProcess;
+import io.usher.node.gateway.site.BypassWarning;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.TestSiteConfigRequest;
 import io.vertx.core.json.JsonObject;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import io.usher.node.gateway.site.BypassWarning;
-import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A portal whose settings are in the site's configuration. */
 @Timeout(300)
@@ -73,7 +73,8 @@ class FollowedSettingsTest {
     void desktopsAndConsoleLinksOutliveWrongSettings() throws Exception {
         start(site.broker.address(), "");
         cookie = PortalFixture.cookie(post("sign-in", VERA), "usher");
-        JsonObject launch = new JsonObject(post("launch", JsonObject.of("resource", "desk")).body());
+        JsonObject launch =
+                new JsonObject(post("launch", JsonObject.of("resource", "desk")).body());
         TabClient tab = new TabClient(browser, port, origin, cookie);
         tab.send(BrowserBytes.request(launch.getString("launch")));
         tab.connect();
@@ -88,8 +89,12 @@ class FollowedSettingsTest {
         site.broker.usher("site config set --skip-test --unset sign-in.directory sign-in.host-accounts=false");
 
         cookie = "a=b";
-        await().atMost(MemorySite.LIMIT).until(() -> post("visitor", JsonObject.of()).statusCode() == 503);
-        String link = site.broker.usher("console --url " + origin).replaceFirst(".*#sign-in=", "").strip();
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> post("visitor", JsonObject.of()).statusCode() == 503);
+        String link = site.broker
+                .usher("console --url " + origin)
+                .replaceFirst(".*#sign-in=", "")
+                .strip();
         assertThat(post("sign-in-link", JsonObject.of("token", link)).body()).contains("\"staff\":true");
         assertThat(tab.reason).isNotDone();
     }
@@ -102,7 +107,8 @@ class FollowedSettingsTest {
         site.disableAccount("vera");
         site.broker.elapse(Duration.ofMinutes(6));
 
-        await().atMost(MemorySite.LIMIT).until(() -> post("tiles", JsonObject.of()).statusCode() == 401);
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> post("tiles", JsonObject.of()).statusCode() == 401);
     }
 
     @Test
@@ -141,7 +147,8 @@ class FollowedSettingsTest {
     @Test
     void aTestNamesTheStepThatHangsBeforeItsCallerGivesUp() throws Exception {
         start(site.broker.address(), "");
-        await().atMost(MemorySite.LIMIT).until(() -> site.broker.usher("gateway list").contains("edge"));
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> site.broker.usher("gateway list").contains("edge"));
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ConfigValues changes = ConfigValues.NONE
                     .with(DirectorySection.SERVERS, "ldaps://127.0.0.1:" + silent.getLocalPort())

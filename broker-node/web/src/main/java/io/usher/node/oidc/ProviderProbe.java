@@ -61,9 +61,8 @@ public record ProviderProbe(OidcClientSettings settings, URI redirect, ProbeStep
                 "code", OidcClient.random(),
                 "redirect_uri", redirect.toString(),
                 "code_verifier", OidcClient.random()));
-        Map<String, Object> body = answer.body().strip().startsWith("{")
-                ? JSONObjectUtils.parse(answer.body())
-                : Map.of();
+        Map<String, Object> body =
+                answer.body().strip().startsWith("{") ? JSONObjectUtils.parse(answer.body()) : Map.of();
         if (answer.status() == 401 || CLIENT_ERRORS.contains(String.valueOf(body.get("error")))) {
             steps.fail("the provider rejected the client: " + OidcClient.error(body));
         } else if (body.containsKey("error")) {

@@ -56,7 +56,9 @@ class ImageKindTest {
 
         Branding.requireLogo(IconText.of(logo));
         assertThat(ImageKind.ICON.toPng(noise(format))).hasSizeLessThanOrEqualTo(Icon.MAX_BYTES);
-        assertThat(decoded(logo).getWidth()).isGreaterThan(128).isEqualTo(2 * decoded(logo).getHeight());
+        assertThat(decoded(logo).getWidth())
+                .isGreaterThan(128)
+                .isEqualTo(2 * decoded(logo).getHeight());
         assertThat(ImageKind.LOGO.toPng(logo)).isSameAs(logo);
     }
 
@@ -83,7 +85,12 @@ class ImageKindTest {
         assertRefused(Arrays.copyOf(noise("jpeg"), 9_000), "incomplete");
         assertRefused(Arrays.copyOf(noise("png"), 9_000), "incomplete");
         assertRefused(ByteBuffer.wrap(noise("png")).putInt(41, -1).array(), "damaged");
-        assertRefused(ByteBuffer.wrap(noise("png")).putInt(16, 9_000).putInt(20, 9_000).array(), "9000 by 9000");
+        assertRefused(
+                ByteBuffer.wrap(noise("png"))
+                        .putInt(16, 9_000)
+                        .putInt(20, 9_000)
+                        .array(),
+                "9000 by 9000");
         assertRefused(new byte[0], "an empty file");
     }
 

@@ -24,13 +24,13 @@ public final class AgentlessSection implements ConfigSection {
             "agentless-hosts.ca",
             "CA certificates (PEM). A host's new certificate from one of them is trusted automatically.");
     public static final ConfigKey<Long> CHECK_PORT = ConfigKey.of(
-            "Agent check port",
-            Option.optional(
-                    "agentless-hosts.check-port",
-                    OptionTypes.number(1, 65_535),
-                    "3333",
-                    "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",
-                    "host that does not answer there, only its sessions count."))
+                    "Agent check port",
+                    Option.optional(
+                            "agentless-hosts.check-port",
+                            OptionTypes.number(1, 65_535),
+                            "3333",
+                            "Port on which agentless hosts report their load in HAProxy's agent-check protocol. For a",
+                            "host that does not answer there, only its sessions count."))
             .advanced();
 
     @Override

@@ -20,9 +20,8 @@ public final class DirectorySection implements ConfigSection {
             "Servers",
             Option.optional(
                     "sign-in.directory.servers",
-                    new ListType<>(
-                            OptionTypes.uri(
-                                    "ldaps://HOST or ldap://HOST, with or without a port", DirectorySection::isServer)),
+                    new ListType<>(OptionTypes.uri(
+                            "ldaps://HOST or ldap://HOST, with or without a port", DirectorySection::isServer)),
                     "['ldaps://dc1.corp.example', 'ldaps://dc2.corp.example']",
                     "LDAP or Active Directory servers that verify passwords. If one does not respond, the",
                     "gateway tries the next. With ldap://, StartTLS is required."));
@@ -46,30 +45,30 @@ public final class DirectorySection implements ConfigSection {
                     "Service account for user and group searches: a distinguished name or, in Active Directory,",
                     "NAME@DOMAIN. It needs only read access. Set either this or bind-as."));
     public static final ConfigKey<String> BIND_AS = ConfigKey.of(
-            "Bind as user",
-            Option.optional(
-                    "sign-in.directory.bind-as",
-                    OptionTypes.text(
-                            "TEMPLATE",
-                            "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with {user}",
-                            text -> isTemplate(text, DirectorySection::isName)),
-                    "'{user}@corp.example'",
-                    "Instead of a service account, users bind under this name and read their own groups."))
+                    "Bind as user",
+                    Option.optional(
+                            "sign-in.directory.bind-as",
+                            OptionTypes.text(
+                                    "TEMPLATE",
+                                    "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with {user}",
+                                    text -> isTemplate(text, DirectorySection::isName)),
+                            "'{user}@corp.example'",
+                            "Instead of a service account, users bind under this name and read their own groups."))
             .advanced();
     public static final ConfigKey<String> ATTRIBUTE = ConfigKey.of(
-            "User name attribute",
-            Option.optional(
-                    "sign-in.directory.attribute",
-                    OptionTypes.text(
-                            "ATTRIBUTE", "the name of an attribute, such as uid", DirectorySection::isAttribute),
-                    "uid",
-                    "Attribute that holds the user's account name on the hosts. Default: sAMAccountName in",
-                    "Active Directory, uid elsewhere."))
+                    "User name attribute",
+                    Option.optional(
+                            "sign-in.directory.attribute",
+                            OptionTypes.text(
+                                    "ATTRIBUTE",
+                                    "the name of an attribute, such as uid",
+                                    DirectorySection::isAttribute),
+                            "uid",
+                            "Attribute that holds the user's account name on the hosts. Default: sAMAccountName in",
+                            "Active Directory, uid elsewhere."))
             .advanced();
     public static final ConfigKey<String> PASSWORD = ConfigKey.text(
-            "Password",
-            "sign-in.directory.password",
-            "Password of the service account.")
+                    "Password", "sign-in.directory.password", "Password of the service account.")
             .secret(SERVERS, CA);
 
     @Override

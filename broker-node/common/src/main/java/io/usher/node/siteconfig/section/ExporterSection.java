@@ -21,9 +21,7 @@ public final class ExporterSection implements ConfigSection {
                     "Pools whose agentless hosts report their sessions and load with windows_exporter. It needs",
                     "HTTPS and the collectors cpu, memory and terminal_services."));
     public static final ConfigKey<String> CA = ConfigKey.certificates(
-            "CA certificates",
-            "windows-exporter.ca",
-            "CA certificates for verifying windows_exporter (PEM).");
+            "CA certificates", "windows-exporter.ca", "CA certificates for verifying windows_exporter (PEM).");
     public static final ConfigKey<String> USER = ConfigKey.of(
             "User",
             Option.withDefault(
@@ -33,16 +31,15 @@ public final class ExporterSection implements ConfigSection {
                     "usher",
                     "User name for the basic authentication of windows_exporter."));
     public static final ConfigKey<Long> PORT = ConfigKey.of(
-            "Port",
-            Option.withDefault(
-                    "windows-exporter.port", OptionTypes.number(1, 65_535),
-                    9182L,
-                    "Port of windows_exporter on the hosts."))
+                    "Port",
+                    Option.withDefault(
+                            "windows-exporter.port",
+                            OptionTypes.number(1, 65_535),
+                            9182L,
+                            "Port of windows_exporter on the hosts."))
             .advanced();
     public static final ConfigKey<String> PASSWORD = ConfigKey.text(
-            "Password",
-            "windows-exporter.password",
-            "Password of that user. Omit it for no authentication.")
+                    "Password", "windows-exporter.password", "Password of that user. Omit it for no authentication.")
             .secret(CA, PORT);
 
     @Override

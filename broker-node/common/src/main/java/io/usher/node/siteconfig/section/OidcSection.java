@@ -37,58 +37,58 @@ public final class OidcSection implements ConfigSection {
                     "Domains allowed in user names from the provider. Other domains are refused; otherwise",
                     "a guest vera@partner.example would get the desktop and roles of the user vera."));
     public static final ConfigKey<String> CA = ConfigKey.certificates(
-            "CA certificates",
-            "sign-in.oidc.ca",
-            "CA certificates for verifying the provider (PEM). Default: the JDK's trust store.")
+                    "CA certificates",
+                    "sign-in.oidc.ca",
+                    "CA certificates for verifying the provider (PEM). Default: the JDK's trust store.")
             .advanced();
     public static final ConfigKey<List<String>> SCOPES = ConfigKey.of(
-            "Scopes",
-            Option.implied(
-                    "sign-in.oidc.scopes",
-                    new ListType<>(OptionTypes.text(
-                            "SCOPE", "one scope, without spaces", text -> text.matches("[!#-\\[\\]-~]{1,200}"))),
-                    List.of("profile"),
-                    "Scopes to request in addition to openid. Some providers also need 'groups'."))
+                    "Scopes",
+                    Option.implied(
+                            "sign-in.oidc.scopes",
+                            new ListType<>(OptionTypes.text(
+                                    "SCOPE",
+                                    "one scope, without spaces",
+                                    text -> text.matches("[!#-\\[\\]-~]{1,200}"))),
+                            List.of("profile"),
+                            "Scopes to request in addition to openid. Some providers also need 'groups'."))
             .advanced();
     public static final ConfigKey<String> USER_CLAIM = ConfigKey.of(
-            "User claim",
-            Option.implied(
-                    "sign-in.oidc.user-claim",
-                    OptionTypes.NAME,
-                    "preferred_username",
-                    "Claim that holds the user's account name on the hosts. Users must not be able to",
-                    "change it."))
+                    "User claim",
+                    Option.implied(
+                            "sign-in.oidc.user-claim",
+                            OptionTypes.NAME,
+                            "preferred_username",
+                            "Claim that holds the user's account name on the hosts. Users must not be able to",
+                            "change it."))
             .advanced();
     public static final ConfigKey<String> GROUPS_CLAIM = ConfigKey.of(
-            "Groups claim",
-            Option.implied(
-                    "sign-in.oidc.groups-claim",
-                    OptionTypes.NAME,
-                    "groups",
-                    "Claim that lists the user's groups, or a path to it, such as realm_access.roles."))
+                    "Groups claim",
+                    Option.implied(
+                            "sign-in.oidc.groups-claim",
+                            OptionTypes.NAME,
+                            "groups",
+                            "Claim that lists the user's groups, or a path to it, such as realm_access.roles."))
             .advanced();
     public static final ConfigKey<String> WINDOWS_CLAIM = ConfigKey.of(
-            "Windows account claim",
-            Option.optional(
-                    "sign-in.oidc.windows-claim",
-                    OptionTypes.NAME,
-                    "upn",
-                    "Claim that holds the user's account on Windows hosts, with or without a domain. Users",
-                    "must not be able to change it. Default: the user claim."))
+                    "Windows account claim",
+                    Option.optional(
+                            "sign-in.oidc.windows-claim",
+                            OptionTypes.NAME,
+                            "upn",
+                            "Claim that holds the user's account on Windows hosts, with or without a domain. Users",
+                            "must not be able to change it. Default: the user claim."))
             .advanced();
     public static final ConfigKey<Boolean> USER_INFO = ConfigKey.of(
-            "Query UserInfo",
-            Option.implied(
-                    "sign-in.oidc.userinfo",
-                    OptionTypes.BOOLEAN,
-                    true,
-                    "Whether to query the provider's UserInfo endpoint if the ID token lacks the name or the",
-                    "groups. Set it to false for AD FS."))
+                    "Query UserInfo",
+                    Option.implied(
+                            "sign-in.oidc.userinfo",
+                            OptionTypes.BOOLEAN,
+                            true,
+                            "Whether to query the provider's UserInfo endpoint if the ID token lacks the name or the",
+                            "groups. Set it to false for AD FS."))
             .advanced();
     public static final ConfigKey<String> CLIENT_SECRET = ConfigKey.text(
-            "Client secret",
-            "sign-in.oidc.client-secret",
-            "Secret of the client. Omit it for a public client.")
+                    "Client secret", "sign-in.oidc.client-secret", "Secret of the client. Omit it for a public client.")
             .secret(ISSUER, CA);
 
     @Override

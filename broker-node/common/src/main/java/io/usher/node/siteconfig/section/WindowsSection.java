@@ -22,14 +22,16 @@ public final class WindowsSection implements ConfigSection {
                     "Windows domain of users whose names have none, at hosts that require NLA. Kerberos needs",
                     "its DNS name; a NetBIOS name allows only NTLM. Default: the hosts' local accounts."));
     public static final ConfigKey<String> NETBIOS_NAME = ConfigKey.of(
-            "NetBIOS name",
-            Option.optional(
-                    "windows.netbios-name",
-                    OptionTypes.text(
-                            "NAME", "a name of up to 15 characters, such as ACME", WindowsDomain::isNetbiosName),
-                    "ACME",
-                    "NetBIOS name of windows.domain, so that accounts written with it use Kerberos. Default:",
-                    "the first label of windows.domain."))
+                    "NetBIOS name",
+                    Option.optional(
+                            "windows.netbios-name",
+                            OptionTypes.text(
+                                    "NAME",
+                                    "a name of up to 15 characters, such as ACME",
+                                    WindowsDomain::isNetbiosName),
+                            "ACME",
+                            "NetBIOS name of windows.domain, so that accounts written with it use Kerberos. Default:",
+                            "the first label of windows.domain."))
             .advanced();
     public static final ConfigKey<List<String>> CONTROLLERS = ConfigKey.of(
             "Domain controllers",

@@ -160,7 +160,8 @@ final class PasswordCheck {
             try {
                 if (server.bind(account.name(), account.password().read()) != BindOutcome.ACCEPTED) {
                     throw new DirectoryException("the directory rejected the search account " + account.name()
-                            + "; check its name, and its password in " + account.password().origin());
+                            + "; check its name, and its password in "
+                            + account.password().origin());
                 }
             } catch (IOException | DirectoryException e) {
                 // A restriction on the search account must not count against the user.

@@ -49,7 +49,8 @@ final class OidcRoutes {
                 .compose(methods -> methods.provider()
                         .map(client -> step.apply(exchange, client))
                         .orElseGet(() -> Future.succeededFuture("/")))
-                .otherwise(cause -> "/?problem=" + replies.refusal(exchange, cause).reason())
+                .otherwise(
+                        cause -> "/?problem=" + replies.refusal(exchange, cause).reason())
                 .onSuccess(context::redirect);
     }
 

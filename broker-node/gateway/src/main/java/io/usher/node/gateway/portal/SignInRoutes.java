@@ -65,7 +65,10 @@ final class SignInRoutes {
     private JsonObject describe(Optional<Visitor> visitor) {
         SignInMethods methods = settings.methods();
         JsonObject ways = JsonObject.of(
-                "password", methods.takePasswords(), "provider", methods.provider().isPresent());
+                "password",
+                methods.takePasswords(),
+                "provider",
+                methods.provider().isPresent());
         visitor.ifPresent(found -> ways.put("user", found.user()).put("staff", found.isStaff()));
         visitor.map(found -> found.secrets().windowsAccount())
                 .filter(account -> !account.isEmpty())

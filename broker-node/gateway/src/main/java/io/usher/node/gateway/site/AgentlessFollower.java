@@ -111,7 +111,8 @@ public final class AgentlessFollower implements SessionReachability, AutoCloseab
         steps.begin("Listen on " + own.listen(), "choose another agentless-hosts.port");
         if (!isAt(own)) {
             try (ServerSocket socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(own.listen().host(), own.listen().port()));
+                socket.bind(
+                        new InetSocketAddress(own.listen().host(), own.listen().port()));
             }
         }
         steps.pass("let the other gateways reach " + own.advertise());

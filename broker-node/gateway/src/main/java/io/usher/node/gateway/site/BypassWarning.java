@@ -20,7 +20,8 @@ public final class BypassWarning {
 
     /** Warns each time that the site gets a directory or provider, if the gateway accepts RDP by user name. */
     public static void follow(GatewayConfig config, SiteFollower site) {
-        if (!config.ports().isEmpty() || config.portal().flatMap(PortalConfig::resource).isPresent()) {
+        if (!config.ports().isEmpty()
+                || config.portal().flatMap(PortalConfig::resource).isPresent()) {
             site.afterRead(new BypassWarning(site)::check);
         }
     }

@@ -18,8 +18,7 @@ record OwnEndpoint(Address listen, Address advertise) {
     /** Prefers the address that faces the brokers, since that of a portal may be public or shared. Blocks. */
     static OwnEndpoint of(GatewayConfig config, int port) throws IOException {
         for (Address broker : config.brokers()) {
-            Optional<InetAddress> source =
-                    broker.isLoopback() ? Optional.empty() : LocalAddress.towards(broker.host());
+            Optional<InetAddress> source = broker.isLoopback() ? Optional.empty() : LocalAddress.towards(broker.host());
             if (source.isPresent()) {
                 // Debian maps a machine's own name to loopback, but others reach the machine by that name.
                 return source.get().isLoopbackAddress()

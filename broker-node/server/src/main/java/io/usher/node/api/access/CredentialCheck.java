@@ -14,8 +14,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the certificate of a program against the site's credentials. TLS checks only at the start of a connection,
- * and knows nothing of rotations and revocations. Thread-safe.
+ * Checks the certificate of a program against the site's credentials. TLS checks only at the start of a connection, and
+ * knows nothing of rotations and revocations. Thread-safe.
  */
 record CredentialCheck(Supplier<RoleTable> table, Supplier<LogTime> logTime) {
 

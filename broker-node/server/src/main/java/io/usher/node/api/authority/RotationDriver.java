@@ -88,8 +88,7 @@ public final class RotationDriver {
                     .inProgress()
                     .map(rotation -> new Agreed(
                             rotation,
-                            rotation.phase() == RotationPhase.CLIENTS
-                                    && new Holders(view, now).isAnyWaiting()));
+                            rotation.phase() == RotationPhase.CLIENTS && new Holders(view, now).isAnyWaiting()));
         }
     }
 

@@ -131,7 +131,8 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
         }
         return all.thenApply(response -> {
             // Not the log position: what a gateway gets also depends on its roles and on this broker's keys.
-            String etag = Hashing.sha256().hashBytes(response.build().toByteArray()).toString();
+            String etag =
+                    Hashing.sha256().hashBytes(response.build().toByteArray()).toString();
             return (etag.equals(request.getEtag()) ? response.clearSections() : response).setEtag(etag);
         });
     }

@@ -34,7 +34,8 @@ final class GatewaySections {
     static List<SiteConfigMachine> exceptions(BrokerView view) {
         return view.security().gateways().stream()
                 .flatMap(gateway -> statuses(view, gateway).stream()
-                        .filter(status -> status.overridden() || (gateway.isUp() && !status.problem().isEmpty()))
+                        .filter(status -> status.overridden()
+                                || (gateway.isUp() && !status.problem().isEmpty()))
                         .map(status -> SiteConfigMachine.newBuilder()
                                 .setMachine(Names.of(gateway.id()))
                                 .setSection(status.section())

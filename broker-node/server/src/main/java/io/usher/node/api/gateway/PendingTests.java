@@ -63,8 +63,10 @@ public final class PendingTests implements GatewayTests {
 
     private static Map<String, CompletableFuture<SiteConfigTestResult>> await(List<String> gateways, long millis) {
         String silent = "it did not answer in time; see 'usher gateway list' and its log";
-        return Maps.toMap(gateways, gateway -> new CompletableFuture<SiteConfigTestResult>()
-                .completeOnTimeout(failed(gateway, silent), millis, TimeUnit.MILLISECONDS));
+        return Maps.toMap(
+                gateways,
+                gateway -> new CompletableFuture<SiteConfigTestResult>()
+                        .completeOnTimeout(failed(gateway, silent), millis, TimeUnit.MILLISECONDS));
     }
 
     private synchronized void forget(GatewayTest test) {

@@ -100,7 +100,9 @@ final class SnapshotTables {
             new Table<>(
                     "enrollments", Enrollment.class, image -> image.security().enrollments()),
             new Table<>(
-                    "credentials", ProgramCredential.class, image -> image.security().credentials()),
+                    "credentials",
+                    ProgramCredential.class,
+                    image -> image.security().credentials()),
             new Table<>(
                     "rotations",
                     Rotation.class,

@@ -35,7 +35,7 @@ class HostConnectorTest {
             try (ServerSocket host = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.3"))) {
                 host.setSoTimeout(60_000);
                 HostConnector connector =
-                    new HostConnector(vertx, () -> CompletableFuture.completedFuture(WindowsDomain.NONE));
+                        new HostConnector(vertx, () -> CompletableFuture.completedFuture(WindowsDomain.NONE));
                 OwnHostsFile.write("127.0.0.2 h1.test", "127.0.0.3 h1.test");
 
                 var unused = connector.connect(new Destination(
