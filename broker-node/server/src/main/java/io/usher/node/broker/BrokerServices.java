@@ -186,11 +186,17 @@ final class BrokerServices {
                 agents);
         var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
+        ApiServer server = listen(services, agents, watches, waiting);
+        tick(watches, waiting, gate, services.health());
+        monitor(services, server, calls.clocks());
+    }
+
+    private ApiServer listen(SiteServices services, AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting)
+            throws IOException {
         ApiServer server = open.add(parts.common().api(parts.config()).serve(services));
         // Closed before the server, which waits for its calls: streams do not end by themselves.
         open.addAll(agents::stop, watches::stop, waiting::stop, server::beginStop);
-        tick(watches, waiting, gate, services.health());
-        monitor(services, server, calls.clocks());
+        return server;
     }
 
     private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {

@@ -132,9 +132,14 @@ public final class ApiFixture implements AutoCloseable {
         backup = new BackupGrpc(calls);
         waiting = new AssignmentWatches(calls, tickets());
         control = new FakeControl(broker);
-        PrimaryCalls primary = new PrimaryCalls(control, new ImmediateForwarder());
         String name = InProcessServerBuilder.generateName();
-        server = start(InProcessServerBuilder.forName(name)
+        server = serve(name);
+        channel = InProcessChannelBuilder.forName(name).directExecutor().build();
+    }
+
+    private Server serve(String name) {
+        PrimaryCalls primary = new PrimaryCalls(control, new ImmediateForwarder());
+        return start(InProcessServerBuilder.forName(name)
                 .directExecutor()
                 .intercept(new AsSomebody())
                 .intercept(new Authorization(() -> RoleTable.EMPTY, List.of()))
@@ -176,7 +181,6 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(backup)
                 .addService(agents)
                 .build());
-        channel = InProcessChannelBuilder.forName(name).directExecutor().build();
     }
 
     /** From now on calls are made by somebody whom no certificate tells. */
