@@ -1,5 +1,5 @@
 // The description of a change, which dialog.js carries out, and its optional hooks.
-import { Failure, call } from "./api.js";
+import { Failure } from "./api.js";
 import { Objection } from "./dialog.js";
 
 /**
@@ -24,18 +24,16 @@ import { Objection } from "./dialog.js";
  */
 
 /**
- * Sends a confirmed change once it has passed its check, unless its dialog was closed meanwhile.
+ * Resolves once a confirmed change has passed its check, unless its dialog was closed meanwhile.
  * @param {Change} change
- * @param {object} request
  * @param {import("./controls.js").Values} values
  * @param {Element} form
  */
-export async function checkAndSend(change, request, values, form) {
+export async function checked(change, values, form) {
   await change.check?.(values);
   if (!form.isConnected) {
     throw new Objection("cancelled");
   }
-  return call(change.method, request);
 }
 
 /**

@@ -7,7 +7,7 @@
 import { chosen } from "./address.js";
 import { Failure, call } from "./api.js";
 import { may } from "./caller.js";
-import { checkAndSend, explanation, isFinal } from "./change.js";
+import { checked, explanation, isFinal } from "./change.js";
 import { controls, lack, valuesOf } from "./controls.js";
 import { actions, element, remark, renew, state } from "./dom.js";
 import { withMenu } from "./menu.js";
@@ -145,7 +145,8 @@ class ChangeDialog {
     }
     const values = valuesOf(this.form, this.fields);
     this.#hold(true);
-    const answer = await checkAndSend(this.change, this.#request, values, this.form).catch((failure) => failure);
+    const answer = await checked(this.change, values, this.form)
+      .then(() => call(this.change.method, this.#request)).catch((failure) => failure);
     this.#hold(false);
     dispatchEvent(new Event("changed"));
     if (!this.form.isConnected) {
