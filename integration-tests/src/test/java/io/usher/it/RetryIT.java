@@ -88,6 +88,7 @@ class RetryIT {
     }
 
     @Test
+    @Tag("release")
     void returnsTheSameAssignmentAfterASnapshotAndARestartOfAllBrokers() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).with("snapshot.entries", "25"));
         CheckedRun run = site.record(cluster);
