@@ -32,6 +32,7 @@ class ModuleArchitectureTest {
                     "pki",
                     "process",
                     "signin",
+                    "siteconfig",
                     "telemetry",
                     "ticket",
                     "tls",
@@ -44,7 +45,9 @@ class ModuleArchitectureTest {
             .definedBy(packages(
                     "accessrecord",
                     "api",
+                    "backup",
                     "broker",
+                    "configstore",
                     "factor",
                     "feed",
                     "founding",

@@ -122,6 +122,14 @@ class CompletenessTest {
             "site config set windows.domain=CORP",
             "site config unset windows",
             "site config test windows",
+            "site install-certificate src/test/resources/io/usher/node/command/self-signed.pfx"
+ + " --password-file src/test/resources/io/usher/node/command/self-signed.password",
+            "credential create c --role auditor --out target/credential",
+            "credential list",
+            "credential rotate c --out target/credential",
+            "credential revoke c --yes",
+            "user list",
+            "user problems u",
             "branding get",
             "branding update --title t",
             "notification list",
@@ -247,9 +255,7 @@ class CompletenessTest {
             broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
             broker.answer("GetAuthorityStatus", GetAuthorityStatusResponse.getDefaultInstance());
             answerForAnApplication(broker);
-            GetSiteConfigResponse.Builder config = GetSiteConfigResponse.newBuilder();
-            config.getConfigBuilder().addSectionsBuilder().addSettingsBuilder().setKey("windows.domain");
-            broker.answer("GetSiteConfig", config.build());
+            answerForTheConfiguration(broker);
             for (String command : COMMANDS) {
                 Run run = Run.against(broker, command.split(" "));
                 assertThat(run.code()).as(command + ": " + run.err()).isNotEqualTo(ExitCode.USAGE);
@@ -267,6 +273,13 @@ class CompletenessTest {
             assertThat(broker.asked().stream().map(FakeBroker.Asked::method).collect(Collectors.toSet()))
                     .containsExactlyInAnyOrderElementsOf(methods);
         }
+    }
+
+    /** Commands read the keys before they change one. */
+    static void answerForTheConfiguration(FakeBroker broker) {
+            GetSiteConfigResponse.Builder config = GetSiteConfigResponse.newBuilder();
+            config.getConfigBuilder().addSectionsBuilder().addSettingsBuilder().setKey("windows.domain");
+            broker.answer("GetSiteConfig", config.build());
     }
 
     /** The icon and the check are asked for only after these have succeeded. */

@@ -54,6 +54,7 @@ class DryRunTest {
                 .setAgentlessAddress("h:3389")
                 .setTrust(HostTrust.newBuilder().setPresented(HostIdentity.getDefaultInstance()));
         broker.answer("GetHost", GetHostResponse.newBuilder().setHost(changed).build());
+        CompletenessTest.answerForTheConfiguration(broker);
         Set<String> changes = changes();
         for (String command : CompletenessTest.COMMANDS) {
             if (changes.stream().anyMatch(change -> command.startsWith(change + " "))) {

@@ -36,6 +36,8 @@ import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
+import io.usher.proto.v1.UserServiceGrpc;
+import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.LoadHistoryServiceGrpc;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -88,6 +90,8 @@ public final class FakeBroker implements AutoCloseable {
             HostHealthServiceGrpc.getServiceDescriptor(),
             HostIdentityServiceGrpc.getServiceDescriptor(),
             HostServiceGrpc.getServiceDescriptor(),
+            UserServiceGrpc.getServiceDescriptor(),
+            GatewayConfigServiceGrpc.getServiceDescriptor(),
             LoadHistoryServiceGrpc.getServiceDescriptor(),
             PoolServiceGrpc.getServiceDescriptor(),
             ResourceServiceGrpc.getServiceDescriptor(),

@@ -50,6 +50,7 @@ class SiteLossStories {
             administration.scheduleBackups(PASSPHRASE);
             first.type("cp $(ls -t /var/lib/usher-backups/*.backup | head -n 1) site.backup");
             first.copyTo(spare.server(), "site.backup");
+            savesABackupAsRoot(first);
             administration.undoSignInSettings();
 
             loseUnderAnOpenTab(first, session.user());
@@ -61,6 +62,12 @@ class SiteLossStories {
             session.reconnect();
             administration.carolOpensHerApplication("https://" + first.address() + "/");
         }
+    }
+
+    private static void savesABackupAsRoot(LabServer broker) {
+        broker.type("echo " + PASSPHRASE + " >passphrase");
+        assertThat(broker.type("usher backup save manual.backup --passphrase-file passphrase --timeout 60s"))
+                .contains("DIGEST");
     }
 
     private void loseUnderAnOpenTab(LabServer first, LabUser alice) throws IOException {

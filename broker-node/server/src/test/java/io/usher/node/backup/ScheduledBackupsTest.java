@@ -231,7 +231,7 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
         String mount = "mount -t tmpfs -o size=1m tmpfs \"$0\" && echo && exec cat";
         Process disk = new ProcessBuilder("unshare", "-Urm", "sh", "-c", mount, root.toString()).start();
         try {
-            assumeTrue(disk.getInputStream().read() >= 0, "a small file system needs user namespaces");
+            assumeTrue(disk.getInputStream().read() >= 0, "unsupported here: a small tmpfs needs user namespaces");
             directory = Path.of("/proc/" + disk.pid() + "/root" + root, "backups");
             ScheduledBackups backups = startBroker(reserve);
             elapse(backups, Duration.ofDays(1));

@@ -3,6 +3,7 @@ package io.usher.node.gateway.portal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -126,6 +127,8 @@ class FollowedSettingsTest {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
+        // Commands in this process turn logging off.
+        logger.setLevel(Level.WARN);
         try {
             start(site.broker.address(), "ports: ['127.0.0.1:" + FreePorts.next(1) + "=desk']");
 
