@@ -12,7 +12,7 @@ import io.usher.proto.internal.v1.ExchangeGatewayTestsResponse;
 import io.usher.proto.internal.v1.GatewayTestServiceGrpc;
 import io.usher.proto.internal.v1.RunGatewayTestRequest;
 import io.usher.proto.internal.v1.RunGatewayTestResponse;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.GatewayTestOutcome;
 import io.usher.proto.v1.SiteConfigTestResult;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class GatewayTestRelay extends GatewayTestServiceGrpc.GatewayTestSe
     }
 
     @Override
-    public CompletionStage<List<SiteConfigTestResult>> run(Call call, GatewayTest test, List<String> gateways) {
+    public CompletionStage<List<SiteConfigTestResult>> run(Call call, GatewayTestJob test, List<String> gateways) {
         RunGatewayTestRequest request = RunGatewayTestRequest.newBuilder()
                 .setTest(test)
                 .addAllGateways(gateways)
@@ -58,7 +58,7 @@ public final class GatewayTestRelay extends GatewayTestServiceGrpc.GatewayTestSe
     }
 
     @Override
-    public CompletionStage<List<GatewayTest>> exchange(Call call, String gateway, List<GatewayTestOutcome> outcomes) {
+    public CompletionStage<List<GatewayTestJob>> exchange(Call call, String gateway, List<GatewayTestOutcome> outcomes) {
         ExchangeGatewayTestsRequest request = ExchangeGatewayTestsRequest.newBuilder()
                 .setGateway(gateway)
                 .addAllOutcomes(outcomes)

@@ -15,7 +15,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteConfigTestResult;
 import io.usher.proto.v1.SyncGatewayConfigRequest;
@@ -36,7 +36,7 @@ class GatewayConfigGrpcTest {
             .with(OidcSection.ISSUER, "https://login.example")
             .with(OidcSection.CLIENT_ID, "usher")
             .with(OidcSection.CLIENT_SECRET, SECRET);
-    private static final GatewayTest TEST = GatewayTest.newBuilder()
+    private static final GatewayTestJob TEST = GatewayTestJob.newBuilder()
             .setId("t1")
             .setSection("sign-in.oidc")
             .addAllValues(VALUES.toProto())

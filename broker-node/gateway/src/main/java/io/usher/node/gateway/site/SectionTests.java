@@ -6,7 +6,7 @@ import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.ProbeSteps;
 import io.usher.node.wire.Sockets;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.GatewayTestOutcome;
 import io.usher.proto.v1.SiteConfigTestResult;
 import java.io.IOException;
@@ -45,9 +45,9 @@ final class SectionTests implements AutoCloseable {
     }
 
     /** Starts the new tests, and forgets those that the brokers no longer wait for. */
-    void update(List<GatewayTest> pending, Runnable onFinished) {
-        started.keySet().retainAll(pending.stream().map(GatewayTest::getId).toList());
-        for (GatewayTest test : pending) {
+    void update(List<GatewayTestJob> pending, Runnable onFinished) {
+        started.keySet().retainAll(pending.stream().map(GatewayTestJob::getId).toList());
+        for (GatewayTestJob test : pending) {
             CompletableFuture<SiteConfigTestResult> result = new CompletableFuture<>();
             if (started.putIfAbsent(test.getId(), result) == null) {
                 threads.execute(() -> {
@@ -68,7 +68,7 @@ final class SectionTests implements AutoCloseable {
                 .toList();
     }
 
-    private SiteConfigTestResult run(GatewayTest test) {
+    private SiteConfigTestResult run(GatewayTestJob test) {
         ProbeSteps steps = new ProbeSteps();
         Probe probe = probes.getOrDefault(
                 test.getSection(), (values, user, same) -> same.fail("this gateway has no such test; upgrade it"));

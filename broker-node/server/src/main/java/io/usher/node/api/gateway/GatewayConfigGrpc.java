@@ -27,7 +27,7 @@ import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.siteconfig.section.SiteSections;
 import io.usher.node.siteconfig.section.WindowsSection;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.SiteConfigTestResult;
 import io.usher.proto.v1.SyncGatewayConfigRequest;
 import io.usher.proto.v1.SyncGatewayConfigResponse;
@@ -81,7 +81,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
 
     private CompletionStage<List<SiteConfigTestResult>> test(
             Call call, ConfigSection section, ConfigValues values, String user) {
-        GatewayTest test = GatewayTest.newBuilder()
+        GatewayTestJob test = GatewayTestJob.newBuilder()
                 .setId(UUID.randomUUID().toString())
                 .setSection(section.id())
                 .addAllValues(values.toProto())
@@ -114,7 +114,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
     }
 
     /** Below the feature level, the primary may be of a release that has no tests. */
-    private CompletionStage<List<GatewayTest>> exchange(Call call, GatewayId id, SyncGatewayConfigRequest request) {
+    private CompletionStage<List<GatewayTestJob>> exchange(Call call, GatewayId id, SyncGatewayConfigRequest request) {
         return call.read(Freshness.STALE, BrokerView::featureLevel)
                 .thenCompose(level -> level.value().covers(FeatureLevel.SITE_CONFIG)
                         ? tests.exchange(call, Names.of(id), request.getOutcomesList())

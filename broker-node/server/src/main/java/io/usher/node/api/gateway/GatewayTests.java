@@ -1,7 +1,7 @@
 package io.usher.node.api.gateway;
 
 import io.usher.node.api.call.Call;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.GatewayTestOutcome;
 import io.usher.proto.v1.SiteConfigTestResult;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionStage;
 public interface GatewayTests {
 
     /** Returns a result for each gateway, before the call's deadline. */
-    CompletionStage<List<SiteConfigTestResult>> run(Call call, GatewayTest test, List<String> gateways);
+    CompletionStage<List<SiteConfigTestResult>> run(Call call, GatewayTestJob test, List<String> gateways);
 
     /** Takes a gateway's outcomes, and returns the tests that still wait for it. */
-    CompletionStage<List<GatewayTest>> exchange(Call call, String gateway, List<GatewayTestOutcome> outcomes);
+    CompletionStage<List<GatewayTestJob>> exchange(Call call, String gateway, List<GatewayTestOutcome> outcomes);
 }

@@ -4,7 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.protobuf.util.Durations;
 import io.usher.node.api.call.Call;
 import io.usher.node.replication.Deadline;
-import io.usher.proto.v1.GatewayTest;
+import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.GatewayTestOutcome;
 import io.usher.proto.v1.SiteConfigTestResult;
 import java.time.Duration;
@@ -29,8 +29,8 @@ public final class PendingTests implements GatewayTests {
     private final Map<String, Pending> tests = new LinkedHashMap<>();
 
     private record Pending(
-            GatewayTest test, Deadline end, Map<String, CompletableFuture<SiteConfigTestResult>> results) {
-        GatewayTest withTimeLeft() {
+            GatewayTestJob test, Deadline end, Map<String, CompletableFuture<SiteConfigTestResult>> results) {
+        GatewayTestJob withTimeLeft() {
             long millis = Math.max(0, end.remaining().toMillis() - REPORT_MILLIS);
             return test.toBuilder().setTimeout(Durations.fromMillis(millis)).build();
         }
@@ -42,7 +42,7 @@ public final class PendingTests implements GatewayTests {
 
     @Override
     public synchronized CompletionStage<List<SiteConfigTestResult>> run(
-            Call call, GatewayTest test, List<String> gateways) {
+            Call call, GatewayTestJob test, List<String> gateways) {
         if (tests.size() >= MAX_TESTS) {
             return CompletableFuture.completedFuture(gateways.stream()
                     .map(gateway -> failed(gateway, MAX_TESTS + " other tests are running; try again in a moment"))
@@ -69,12 +69,12 @@ public final class PendingTests implements GatewayTests {
                         .completeOnTimeout(failed(gateway, silent), millis, TimeUnit.MILLISECONDS));
     }
 
-    private synchronized void forget(GatewayTest test) {
+    private synchronized void forget(GatewayTestJob test) {
         tests.remove(test.getId());
     }
 
     @Override
-    public synchronized CompletionStage<List<GatewayTest>> exchange(
+    public synchronized CompletionStage<List<GatewayTestJob>> exchange(
             Call call, String gateway, List<GatewayTestOutcome> outcomes) {
         for (GatewayTestOutcome outcome : outcomes) {
             Optional.ofNullable(tests.get(outcome.getId()))
