@@ -159,6 +159,8 @@ class RetryIT {
                 cluster.brokers().stream().filter(broker -> broker != away).toList();
         others.forEach(ServerProcess::kill);
         others.forEach(ServerProcess::start);
+        // Now, because on a busy machine its ticket expires before the story ends.
+        assertThat(sessions(administrator)).extracting(Session::getUser).containsExactly("missed");
         // A new primary begins a new file of the log. The one before, with what was missed, is purged as a whole.
         Waiting.until("logs without what the broker missed", LIMIT, () -> {
             Farm.must(administrator.call(SessionServiceGrpc.getAssignSessionMethod(), request("again"), LIMIT));
@@ -184,7 +186,7 @@ class RetryIT {
         assertThat(away.awaitEnd(LIMIT))
                 .as("exit status of a broker that forgot what it promised")
                 .isNotZero();
-        assertThat(sessions(administrator)).hasSize(2);
+        assertThat(sessions(administrator)).extracting(Session::getUser).contains("again");
     }
 
     private static boolean hasFirstEntries(ServerProcess broker) {
