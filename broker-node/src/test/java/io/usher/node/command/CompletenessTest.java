@@ -123,7 +123,7 @@ class CompletenessTest {
             "site config unset windows",
             "site config test windows",
             "site install-certificate src/test/resources/io/usher/node/command/self-signed.pfx"
- + " --password-file src/test/resources/io/usher/node/command/self-signed.password",
+                    + " --password-file src/test/resources/io/usher/node/command/self-signed.password",
             "credential create c --role auditor --out target/credential",
             "credential list",
             "credential rotate c --out target/credential",
@@ -277,9 +277,9 @@ class CompletenessTest {
 
     /** Commands read the keys before they change one. */
     static void answerForTheConfiguration(FakeBroker broker) {
-            GetSiteConfigResponse.Builder config = GetSiteConfigResponse.newBuilder();
-            config.getConfigBuilder().addSectionsBuilder().addSettingsBuilder().setKey("windows.domain");
-            broker.answer("GetSiteConfig", config.build());
+        GetSiteConfigResponse.Builder config = GetSiteConfigResponse.newBuilder();
+        config.getConfigBuilder().addSectionsBuilder().addSettingsBuilder().setKey("windows.domain");
+        broker.answer("GetSiteConfig", config.build());
     }
 
     /** The icon and the check are asked for only after these have succeeded. */

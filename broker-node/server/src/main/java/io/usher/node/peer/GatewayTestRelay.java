@@ -58,7 +58,8 @@ public final class GatewayTestRelay extends GatewayTestServiceGrpc.GatewayTestSe
     }
 
     @Override
-    public CompletionStage<List<GatewayTestJob>> exchange(Call call, String gateway, List<GatewayTestOutcome> outcomes) {
+    public CompletionStage<List<GatewayTestJob>> exchange(
+            Call call, String gateway, List<GatewayTestOutcome> outcomes) {
         ExchangeGatewayTestsRequest request = ExchangeGatewayTestsRequest.newBuilder()
                 .setGateway(gateway)
                 .addAllOutcomes(outcomes)
