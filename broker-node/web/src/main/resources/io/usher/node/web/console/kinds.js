@@ -172,7 +172,7 @@ export function timeoutText(seconds) {
 /** @param {string} text */
 function timeoutOf(text) {
   const expected = "a timeout; enter one such as 90m, 8h, 2d or never";
-  // The API takes 0 for never, but whoever types 0m means "at once".
+  // The API takes 0 for never, but a typed 0m means "at once".
   return text === "never" ? 0 : secondsOf(text, expected, 1);
 }
 
