@@ -1,5 +1,6 @@
 package io.usher.node.command;
 
+import com.google.common.base.Throwables;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.EnvironmentOptions;
 import io.usher.node.cli.ExecutionFailures;
@@ -46,9 +47,16 @@ public final class Main {
      * @return the exit code
      */
     static int run(CommandLine commandLine, StandardOutput output, String... arguments) {
-        int exit =
-                commandLine.setOut(tellingErrors(commandLine.getOut(), output)).execute(arguments);
-        return output.exitAfter(exit, commandLine.getErr());
+        commandLine.setOut(tellingErrors(commandLine.getOut(), output));
+        PrintWriter err = commandLine.getErr();
+        try {
+            return output.exitAfter(commandLine.execute(arguments), err);
+        } catch (Error e) {
+            // Picocli handles only exceptions, and the threads of a half-started service would keep the process alive.
+            err.print("error: the command failed; " + Throwables.getStackTraceAsString(e));
+            err.flush();
+            return ExitCode.FAILED.code();
+        }
     }
 
     /**
