@@ -103,6 +103,18 @@ class OidcClientTest {
     }
 
     @Test
+    void aNewProviderOrClientDoesNotGetTheIdTokenOfTheOldOne() throws Exception {
+        Optional<String> idToken = Optional.of(signIn().idToken());
+
+        try (TestProvider next = TestProvider.start("127.0.0.1", Files.createDirectory(folder.resolve("next")))) {
+            for (String yaml : List.of(next.yaml(), provider.yaml().replaceFirst("client-id: .*", "client-id: new"))) {
+                var settings = GatewayFile.portal(yaml, folder).oidc().orElseThrow();
+                assertThat(new OidcClient(settings).signOut(idToken, BACK)).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void aClaimNamesTheWindowsAccount() throws Exception {
         String yaml = provider.yaml() + "    windows-claim: account\n";
         gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());

@@ -7,6 +7,7 @@ import com.google.common.hash.Hashing;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -288,11 +289,15 @@ public final class OidcClient {
     }
 
     /**
-     * Returns where a browser goes to sign out at the provider; empty if that has no such page or cannot be asked.
+     * Returns where a browser goes to sign out at the provider; empty if that has no such page or cannot be asked, or
+     * if the user signed in before the provider or client was replaced.
      *
      * @param back where the provider sends the browser afterwards
      */
     public Optional<URI> signOut(Optional<String> idToken, URI back) {
+        if (idToken.isPresent() && !isOwn(idToken.get())) {
+            return Optional.empty();
+        }
         Map<String, String> query = new LinkedHashMap<>();
         query.put("client_id", settings.clientId());
         query.put("post_logout_redirect_uri", back.toString());
@@ -302,6 +307,17 @@ public final class OidcClient {
         } catch (TokenException e) {
             LOG.warn("could not sign the user out at the provider: {}", e.getMessage());
             return Optional.empty();
+        }
+    }
+
+    /** The token was verified at the sign-in, and may have expired since. */
+    private boolean isOwn(String idToken) {
+        try {
+            JWTClaimsSet claims = SignedJWT.parse(idToken).getJWTClaimsSet();
+            return settings.tokens().issuer().toString().equals(claims.getIssuer())
+                    && claims.getAudience().contains(settings.clientId());
+        } catch (ParseException e) {
+            return false;
         }
     }
 
