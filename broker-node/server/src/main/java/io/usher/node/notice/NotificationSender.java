@@ -62,8 +62,8 @@ public final class NotificationSender {
 
     private volatile Optional<Long> pausedUntil = Optional.empty();
 
-    /** A notification and the state of its delivery. */
-    private record News(Notification notification, ConditionNow present) {}
+    /** A notification, the present state of its condition, and the resolution that waits for its delivery. */
+    private record News(Notification notification, ConditionNow present, Optional<Notification> resolution) {}
 
     /**
      * Delivers nothing before the first tick.
@@ -117,7 +117,13 @@ public final class NotificationSender {
     }
 
     private Optional<News> news(BrokerView view) {
-        return next(view).map(notification -> new News(notification, ConditionNow.of(view, notification.condition())));
+        return next(view).map(next -> new News(next, ConditionNow.of(view, next.condition()), resolution(view, next)));
+    }
+
+    private static Optional<Notification> resolution(BrokerView view, Notification problem) {
+        return view.notifications().latest().stream()
+                .filter(other -> other.isResolution() && other.incident().equals(problem.position()))
+                .findFirst();
     }
 
     /**
@@ -159,7 +165,7 @@ public final class NotificationSender {
         Message message = messages.of(notification, news.present());
         // Logs the result as well, in case the site cannot record it.
         pause(notification, LONGEST_PAUSE);
-        return CompletableFuture.supplyAsync(() -> outside.receiver().tell(message), outside.threads())
+        return CompletableFuture.supplyAsync(() -> tell(message, news), outside.threads())
                 .thenCompose(problem -> {
                     if (problem.isPresent()) {
                         pause(notification, pauseAfter(notification.delivery().attempts() + 1));
@@ -169,6 +175,15 @@ public final class NotificationSender {
                     }
                     return record(notification, problem);
                 });
+    }
+
+    private Optional<String> tell(Message message, News news) {
+        Receiver receiver = outside.receiver();
+        Optional<String> problem = receiver.tell(message);
+        if (problem.isPresent()) {
+            news.resolution().ifPresent(over -> receiver.resolveEarly(message, messages.of(over, news.present())));
+        }
+        return problem;
     }
 
     private void pause(Notification notification, Duration pause) {

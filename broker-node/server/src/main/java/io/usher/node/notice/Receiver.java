@@ -17,4 +17,7 @@ public interface Receiver {
      *     and answer, which may hold secrets; empty when it was delivered
      */
     Optional<String> tell(Message message);
+
+    /** Delivers a resolution to those targets that have its problem, while others still refuse that. */
+    default void resolveEarly(Message problem, Message resolution) {}
 }

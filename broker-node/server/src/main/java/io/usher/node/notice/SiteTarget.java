@@ -46,7 +46,7 @@ public final class SiteTarget implements Receiver {
 
     private volatile boolean wasSet;
 
-    private SiteTarget(
+    SiteTarget(
             ConfigSection section,
             Function<ConfigSection, CompletionStage<ConfigValues>> store,
             BiFunction<ConfigValues, Message, List<Step>> sender) {
@@ -70,7 +70,13 @@ public final class SiteTarget implements Receiver {
 
     /** Returns a receiver that succeeds when every target that is set has the message. */
     public static Receiver toEach(List<SiteTarget> targets) {
-        return message -> {
+        return new AllTargets(targets);
+    }
+
+    private record AllTargets(List<SiteTarget> targets) implements Receiver {
+
+        @Override
+        public Optional<String> tell(Message message) {
             List<Optional<String>> results = targets.stream()
                     .map(target -> target.tell(message))
                     .filter(problem -> !problem.equals(Optional.of(NOT_SET)))
@@ -81,7 +87,17 @@ public final class SiteTarget implements Receiver {
                             .flatMap(Optional::stream)
                             .reduce((first, second) -> first + "; " + second)
                             .map(problem -> Identifier.sanitizeText(problem, MAX_PROBLEM));
-        };
+        }
+
+        @Override
+        public void resolveEarly(Message problem, Message resolution) {
+            for (SiteTarget target : targets) {
+                if (target.delivered.contains(problem.id())) {
+                    Optional<String> failure = target.tell(resolution);
+                    failure.ifPresent(why -> LOG.warn("notification {} was not delivered: {}", resolution.id(), why));
+                }
+            }
+        }
     }
 
     public ConfigSection section() {

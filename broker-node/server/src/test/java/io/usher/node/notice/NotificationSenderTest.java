@@ -29,16 +29,20 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.NotificationMessages;
 import io.usher.node.api.NotificationMessages.Message;
+import io.usher.node.api.siteconfig.BrokerSections.Step;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
+import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.MailSection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -165,6 +169,31 @@ class NotificationSenderTest {
     }
 
     @Test
+    void aTargetThatFailsDoesNotKeepTheResolutionFromTheOther() {
+        List<Message> mailed = new ArrayList<>();
+        answer = message -> Optional.of("status 503");
+        NotificationSender sender = sender(SiteTarget.toEach(List.of(target(this::receive), target(message -> {
+            mailed.add(message);
+            return Optional.empty();
+        }))));
+        lose(1);
+        run(sender, Duration.ofMinutes(5));
+        findAgain(1);
+        run(sender, Duration.ofMinutes(2));
+
+        assertThat(mailed).hasSize(2);
+        assertThat(mailed.get(1).text()).startsWith("Resolved");
+        assertThat(texts()).noneMatch(text -> text.startsWith("Resolved"));
+
+        delivered.clear();
+        answer = message -> Optional.empty();
+        run(sender, Duration.ofMinutes(3));
+
+        assertThat(delivered.stream().map(Message::id))
+                .containsExactlyElementsOf(mailed.stream().map(Message::id).toList());
+    }
+
+    @Test
     void triesAgainEverMoreRarelyAndThenGivesUp() {
         NotificationSender sender = sender();
         lose(1);
@@ -214,17 +243,29 @@ class NotificationSenderTest {
         assertThat(delivered).isEmpty();
     }
 
+    private static SiteTarget target(Receiver receiver) {
+        ConfigValues set = ConfigValues.NONE.with(MailSection.FROM, "usher@example.org");
+        return new SiteTarget(
+                new MailSection(),
+                section -> CompletableFuture.completedFuture(set),
+                (values, message) -> List.of(new Step("Send", receiver.tell(message))));
+    }
+
+    private Optional<String> receive(Message message) {
+        delivered.add(message);
+        return answer.apply(message);
+    }
+
     private NotificationSender sender() {
+        return sender(this::receive);
+    }
+
+    private NotificationSender sender(Receiver receiver) {
         return new NotificationSender(
                 broker,
                 () -> leads,
                 new NotificationMessages(new SiteId("test"), new BrokerId("b2")),
-                new ExternalReceivers(
-                        message -> {
-                            delivered.add(message);
-                            return answer.apply(message);
-                        },
-                        Runnable::run),
+                new ExternalReceivers(receiver, Runnable::run),
                 () -> nanos);
     }
 
