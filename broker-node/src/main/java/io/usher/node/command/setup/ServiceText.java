@@ -104,7 +104,7 @@ record ServiceText(MachineFolders folders) {
     private static String portal(Portal portal) {
         return """
 
-                # Browsers arrive here. Without a section 'sign-in', people use their accounts on the hosts.
+                # Browsers arrive here. Set how users sign in with 'usher site config', or in the console.
                 portal:
                   listen: %s
                   # The gateway makes and renews a certificate for these names.

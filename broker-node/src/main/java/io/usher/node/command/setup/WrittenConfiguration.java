@@ -68,9 +68,17 @@ public final class WrittenConfiguration implements SetupStep {
         }
     }
 
+    /** Ignores comments: a release that rewords one must not restart the service, or need a new join token. */
     @Override
     public boolean isDone() {
-        return read().equals(whole());
+        String present = read();
+        return present.startsWith(signature())
+                && isUntouched(present)
+                && withoutComments(present).equals(withoutComments(text));
+    }
+
+    private static List<String> withoutComments(String yaml) {
+        return yaml.lines().filter(line -> !line.strip().startsWith("#")).toList();
     }
 
     @Override

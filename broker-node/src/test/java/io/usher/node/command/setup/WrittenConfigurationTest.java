@@ -46,6 +46,13 @@ class WrittenConfigurationTest {
     }
 
     @Test
+    void isDoneIfAnEarlierReleaseWroteOtherComments() {
+        of("# Old.\nsite:\n  # Old.\n  id: bremen\n").run();
+
+        assertThat(of("# New.\n# Longer.\nsite:\n  id: bremen\n").isDone()).isTrue();
+    }
+
+    @Test
     void isKeptOnceAPersonHasChangedIt() throws IOException {
         WrittenConfiguration step = of("site: {id: bremen}\n");
         step.run();
