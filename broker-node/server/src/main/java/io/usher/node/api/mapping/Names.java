@@ -70,7 +70,6 @@ public final class Names {
         return "notifications/" + position;
     }
 
-    /** Name of the join token that the command at this position created. */
     public static String ofCredential(CredentialId id) {
         return CREDENTIALS + id;
     }
@@ -79,6 +78,7 @@ public final class Names {
         return new CredentialId(last(CREDENTIALS, "credentials/{credential}", name));
     }
 
+    /** Name of the join token that the command at this position created. */
     public static String ofJoinToken(LogPosition id) {
         return JOIN_TOKENS + id;
     }
