@@ -190,7 +190,7 @@ public final class SiteRestoreCommand extends SetupCommand {
                         ? "Hosts reconnect by themselves; 'usher host list' shows them."
                         : "Hosts, gateways and logins do not know " + host + ": they look for the site at " + known
                                 + ". Add the new address to 'brokers' in their configuration, and log in again.");
-        notes.add("Later changes are lost. Revoke again the certificates and roles that you revoked since then.");
+        notes.add("Later changes are lost. Revoke again the certificates, credentials and roles revoked since then.");
         notes.add("To add the other brokers, run 'usher token create broker' here and 'usher broker join' there.");
     }
 

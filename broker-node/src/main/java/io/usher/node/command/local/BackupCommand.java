@@ -230,8 +230,9 @@ public final class BackupCommand extends CommandGroup {
             spec().commandLine().getOut().flush();
             PrintWriter err = spec().commandLine().getErr();
             err.println("warning: the restore undoes every change after " + Wording.time(begun.getTime())
-                    + ": certificates and roles that were revoked since then are valid again. Repeat those revocations"
-                    + " with 'usher certificate revoke' and 'usher role revoke' before you let users in.");
+                    + ": certificates, credentials and roles that were revoked since then are valid again. Repeat"
+                    + " those revocations with 'usher certificate revoke', 'usher credential revoke' and 'usher role"
+                    + " revoke' before you let users in.");
             List<String> secrets = OfflineBackups.secrets(file);
             if (!secrets.isEmpty()) {
                 err.println("warning: the key that decrypts " + String.join(", ", secrets) + " is not restored. Copy"
