@@ -1,21 +1,17 @@
-// How the portal presents the site, and the change of that. See dialog.js.
+// How the portal presents the site, and the change of that. See dialog.js and form.js.
 import { ask } from "./api.js";
-import { Objection, offer } from "./dialog.js";
+import { offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, renew } from "./dom.js";
 import { valuesOf } from "./controls.js";
+import { update } from "./form.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
-import { option, optional } from "./shell.js";
+import { TEXT } from "./kinds.js";
+import { option } from "./shell.js";
 
 /** @typedef {{ title: string, logo: string, color: string, signInNotice: string, helpDesk: string }} Branding */
 /** @typedef {Branding & { file: File | "" }} Values logo is "current", "file" or empty */
 
 const COLOR = /^#[0-9a-f]{6}$/i;
-
-/** @type {[keyof Branding, string][]} The option of 'usher branding update' for each field. */
-const OPTIONS = [
-  ["title", "title"], ["logo", "logo"], ["color", "color"], ["signInNotice", "sign-in-notice"],
-  ["helpDesk", "help-desk"]
-];
 
 export async function read() {
   return (await ask("SiteService/GetBranding")).branding;
@@ -33,54 +29,43 @@ export function show(branding) {
 
 /** @param {Branding & { etag: string }} branding */
 export function editBranding(branding) {
-  const { etag } = branding;
-  const fields = fieldsOf(branding);
-  const changed = (/** @type {Values} */ values) => OPTIONS.filter(([field]) =>
-    values[field] !== (field === "logo" && branding.logo ? "current" : branding[field]));
+  /** @type {import("./form.js").Settings<"Branding">} */
+  const settings = [
+    ["title", "Name", TEXT, "title", { longest: 64 }],
+    logoPart(branding.logo),
+    ["color", "Colour", TEXT, "color", { longest: 7, hint: "Such as #0b5394." }],
+    ["signInNotice", "Sign-in notice", TEXT, "sign-in-notice", { kind: "lines", longest: 2000 }],
+    ["helpDesk", "Help-desk contact", TEXT, "help-desk",
+      { longest: 200, hint: "A phone number, an email address or a URL." }]
+  ];
+  const change = update("branding", { ...branding, name: "branding" }, ["branding", "update"], settings);
   return {
-    title: "Edit branding", verb: "Save", method: "SiteService/UpdateBranding", done: "Saved.", fields,
-    attach: (/** @type {HTMLFormElement} */ form) => attachPreview(form, branding, () => valuesOf(form, fields)),
-    request: async (/** @type {Values} */ values) => {
-      const names = changed(values).map(([field]) => field);
-      if (names.length === 0) {
-        throw new Objection("no changes yet", "notice");
-      }
-      const wanted = { ...values, logo: await logoOf(values, branding) };
-      const changes = Object.fromEntries(names.map((field) => [field, wanted[field]]));
-      return { branding: { name: "branding", etag, ...changes }, updateMask: names.join(",") };
-    },
-    command: (/** @type {Values} */ values) => {
-      const typed = { ...values, logo: values.logo && values.file ? `./${values.file.name}` : "none" };
-      return [
-        "branding", "update", ...changed(values).map(([field, name]) => option(name, typed[field])),
-        optional("etag", etag)
-      ];
-    }
+    ...change, title: "Edit branding", method: "SiteService/UpdateBranding",
+    attach: (/** @type {HTMLFormElement} */ form) => attachPreview(form, branding, () => valuesOf(form, change.fields))
   };
 }
 
-/** @param {Branding} branding */
-function fieldsOf({ title, logo, color, signInNotice, helpDesk }) {
-  return [
-    { name: "title", label: "Name", value: title, longest: 64, isOptional: true },
-    {
-      name: "logo", label: "Logo", kind: "choice", isOptional: true,
-      choices: [...logo ? [["current", "Current logo"]] : [], ["", "None"], ["file", "Upload a file"]]
-    },
-    {
-      name: "file", label: "Image file (PNG or JPEG)", kind: "file", accept: IMAGE_TYPES,
-      when: (/** @type {Values} */ values) => values.logo === "file"
-    },
-    { name: "color", label: "Colour", value: color, longest: 7, isOptional: true, hint: "Such as #0b5394." },
-    {
-      name: "signInNotice", label: "Sign-in notice", kind: "lines", value: signInNotice, longest: 2000,
-      isOptional: true
-    },
-    {
-      name: "helpDesk", label: "Help-desk contact", value: helpDesk, longest: 200, isOptional: true,
-      hint: "A phone number, an email address or a URL."
+/**
+ * @param {string} before
+ * @returns {import("./form.js").Part}
+ */
+function logoPart(before) {
+  return {
+    fields: [
+      {
+        name: "logo", label: "Logo", kind: "choice", isOptional: true,
+        choices: [...before ? [["current", "Current logo"]] : [], ["", "None"], ["file", "Upload a file"]]
+      },
+      {
+        name: "file", label: "Image file (PNG or JPEG)", kind: "file", accept: IMAGE_TYPES,
+        when: ({ logo }) => logo === "file"
+      }
+    ],
+    edits: ({ logo, file }) => {
+      const [json, text] = logo === "file" ? [() => pngDataUrl(file, "logo"), `./${file.name}`] : ["", "none"];
+      return logo === (before && "current") ? [] : [{ path: "logo", json, options: option("logo", text) }];
     }
-  ];
+  };
 }
 
 /**
