@@ -38,12 +38,15 @@ const COLUMNS = [
 ];
 
 export async function read(choice, site, before) {
-  const listed = await ask("HostService/ListHosts", {
+  const hosts = ask("HostService/ListHosts", {
     pageSize: PAGE, pageToken: choice.page, pool: choice.pool && `pools/${choice.pool}`, ...ONLY.get(choice.only),
     idContains: choice.named.trim(), order: `ORDER_${orderOf(choice).toUpperCase()}`, lowestFirst: choice.lowest !== ""
   });
-  const usage = choice.pool && await readUsage(`pools/${choice.pool}`, before?.usage);
-  return { listed, usage, history: choice.pool && await readHistory(`pools/${choice.pool}`, before?.history) };
+  const [listed, usage, history] = await Promise.all([
+    hosts, choice.pool && readUsage(`pools/${choice.pool}`, before?.usage),
+    choice.pool && readHistory(`pools/${choice.pool}`, before?.history)
+  ]);
+  return { listed, usage, history };
 }
 
 export function show({ listed, usage, history }, { pools }, choice) {
