@@ -1,5 +1,5 @@
 // Says in a sentence what an entry of the audit log is about.
-import { identityName, identityPhrase } from "./names.js";
+import { identityName, identityPhrase, valueName } from "./names.js";
 import { id, sentence } from "./words.js";
 
 /**
@@ -35,9 +35,9 @@ const SENTENCES = {
   ControlHostPower: (entry) =>
     `${POWER_STATES[value(entry, "power")] ?? "asked for a change of power on"} ${things(entry, "hosts/")}`,
   ControlPoolLogons: logonControl,
-  CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${value(entry, "owner")}`,
+  CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${valueName("owner", value(entry, "owner"))}`,
   CreateJoinToken: (entry) => `created ${token(entry)}`,
-  DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${value(entry, "owner")}`,
+  DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${valueName("owner", value(entry, "owner"))}`,
   GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${grantee(entry)}`,
   PromoteBroker: () => "asked for a change of the primary",
   RaiseFeatureLevel: () => "raised the site's feature level",

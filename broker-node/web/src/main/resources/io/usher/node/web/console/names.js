@@ -1,4 +1,5 @@
 // Names for people in place of the API's identities and field names.
+import { durationText } from "./kinds.js";
 
 /** The organizational units of the certificates that the site issues. */
 const UNITS = new Map([
@@ -51,11 +52,18 @@ export function fieldName(path) {
 }
 
 /**
- * "drain until restart" of DRAIN_UNTIL_RESTART. Other fields may hold a user's text, which stays as it is.
+ * "drain until restart" of DRAIN_UNTIL_RESTART, "12h" of 43200000ms. Other fields may hold a user's text, which stays
+ * as it is.
  * @param {string} path
  * @param {string} value
  */
 export function valueName(path, value) {
+  if (path === "owner") {
+    return value.replace(/^{ownerMode=(\w+) ownerName=(.*)}$/, (all, mode, name) => `${mode.toLowerCase()} ${name}`);
+  }
+  if (/(timeout|lifetime|lease|after|delay|hold|unused)$/i.test(path) && /^\d+ms$/.test(value)) {
+    return durationText(Number.parseInt(value, 10) / 1000);
+  }
   const isConstant = /(^|\.)(logonControl|method|state|kind|power|measure|secondFactor|\w*[eE]ffect)$/.test(path);
   return isConstant && /^[A-Z_]+$/.test(value) ? value.toLowerCase().replaceAll("_", " ") : value;
 }
