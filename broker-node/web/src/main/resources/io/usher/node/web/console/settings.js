@@ -1,7 +1,5 @@
 // The settings of the whole site: its own, those for security, and each section of its configuration.
-import { link } from "./address.js";
 import { ask } from "./api.js";
-import { may } from "./caller.js";
 import { editSection, isConfigured, machineNote, readSections, removeSection } from "./config-form.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
@@ -56,10 +54,7 @@ function addressCard(address) {
 function sectionCard(section) {
   const isSet = isConfigured(section);
   const note = (/** @type {string} */ level, /** @type {string} */ text) => element("p", null, state(level, text));
-  // The form on that page asks for the passphrase twice.
-  const edit = section.id === "backups"
-    ? may("BackupService/SaveBackup") && element("a", { href: link({ view: "backups" }) }, "Schedule")
-    : offer(isSet ? "Edit" : "Set up", editSection(section));
+  const edit = offer(isSet ? "Edit" : "Set up", editSection(section));
   return card(section.title, actions(withMenu([edit, isSet && offer("Remove", removeSection(section))])),
     section.machines.map((one) => note(one.state === "STATE_FAILED" ? "bad" : "warning", machineNote(one))),
     section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
