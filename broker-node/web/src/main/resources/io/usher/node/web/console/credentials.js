@@ -1,5 +1,5 @@
 // The credentials of programs. The command line creates and rotates them, since it makes their keys.
-import { ask } from "./api.js";
+import { ask, now } from "./api.js";
 import { copyable, offer, offers } from "./dialog.js";
 import { card, element, heading, remark, state, table } from "./dom.js";
 import { id, plain } from "./words.js";
@@ -62,5 +62,5 @@ function validity({ rotationDue, expireTime }) {
   if (!rotationDue) {
     return state("good", "valid");
   }
-  return expireTime > Date.now() ? state("warning", "expires soon") : state("bad", "expired");
+  return expireTime > now() ? state("warning", "expires soon") : state("bad", "expired");
 }
