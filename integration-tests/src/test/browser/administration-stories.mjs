@@ -63,13 +63,18 @@ async function aWindowsHostIsAddedMovedAndAssigned(page, site) {
   await row(page, "tuned").waitFor({ state: "hidden" });
   await visit(page, "Dedicated hosts");
   await act(page, "Assign a host");
-  await fill(page, { "Host ID": "win1", "User name": "walter" });
+  // A personal desktop is often named after its owner.
+  await fill(page, { "Host ID": "win1", "User name": "win1" });
   await confirm(page, "Assign");
-  await row(page, "win1").getByRole("link", { name: "walter" }).waitFor();
+  await row(page, "win1").getByRole("cell").getByRole("link", { name: "win1" }).click();
+  await card(page, "Second factor").waitFor();
+  await visit(page, "Dedicated hosts");
   await fitsEverywhere(page, "owners");
   await act(page, "Release host win1");
   await confirm(page, "Release");
   await row(page, "win1").waitFor({ state: "hidden" });
+  await visit(page, "Audit log");
+  await row(page, "Assigned host win1 to user win1").waitFor();
 }
 
 async function aWebhookIsSavedOnlyOnceItsTestPasses(page, site) {

@@ -1,7 +1,7 @@
 // Explains one decision in words, with every host that was considered.
-import { link } from "./address.js";
 import { thing } from "./audit-words.js";
 import { bar, bdi, element, state, table } from "./dom.js";
+import { userLink } from "./user-link.js";
 import { clock, count, id, isolated, many, percent, word } from "./words.js";
 
 const MILLION = 1_000_000;
@@ -13,7 +13,7 @@ export function explained(decision, isForecast = false) {
   const resource = id(decision.resource);
   return [
     element("p", null,
-      element("a", { href: link({ find: decision.user }) }, bdi(decision.user)),
+      userLink(decision.user),
       isForecast
         ? ` would request ${resource} and get `
         : ` requested ${resource} at ${clock(decision.decisionTime)} and got `,

@@ -1,5 +1,5 @@
 // The page of a user, a host, a session or a decision: what there is, why, and what the help desk can do about it.
-import { link } from "./address.js";
+import { chosen, link } from "./address.js";
 import { ask } from "./api.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
@@ -95,7 +95,7 @@ function outcome(action) {
 function earlier(found) {
   const columns = [
     { head: "Time", cell: (decision) => element("a", {
-      href: link({ find: found.sought, decision: id(decision.name) }),
+      href: link({ view: chosen().view, find: found.sought, decision: id(decision.name) }),
       "aria-current": decision === found.decision ? "true" : null
     }, clock(decision.decisionTime)) },
     { head: "Resource", cell: (decision) => id(decision.resource) },

@@ -2,7 +2,7 @@
 import { find, findUser } from "./search.js";
 
 /**
- * A link in the list of users leads to the user, even if a host has the same name.
+ * A link to a user leads to the user, even if a host has the same name.
  * @param {import("./paging.js").Choice} choice
  */
 export function lookUp({ view, find: sought, decision, page }) {

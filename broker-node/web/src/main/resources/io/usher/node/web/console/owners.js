@@ -6,6 +6,7 @@ import { bdi, element, heading, remark, table } from "./dom.js";
 import { assignOwner, releaseHost } from "./host-forms.js";
 import { PAGE, pager, textFilter } from "./paging.js";
 import { isDedicated } from "./pool-form.js";
+import { userLink } from "./user-link.js";
 import { dayAndTime, id } from "./words.js";
 
 /** @typedef {import("./host-forms.js").Binding} Binding */
@@ -14,11 +15,7 @@ import { dayAndTime, id } from "./words.js";
 /** @type {{ head: string, cell: (row: Binding) => unknown }[]} */
 const COLUMNS = [
   { head: "Host", cell: ({ host }) => element("a", { href: link({ find: host }) }, id(host)) },
-  {
-    head: "Owner",
-    cell: ({ user, device }) =>
-      user ? element("a", { href: link({ find: user }) }, bdi(user)) : ["device ", bdi(device)]
-  },
+  { head: "Owner", cell: ({ user, device }) => user ? userLink(user) : ["device ", bdi(device)] },
   { head: "Pool", cell: ({ pool }) => element("a", { href: link({ pool: id(pool) }) }, id(pool)) },
   { head: "Assigned or last used", cell: ({ usedTime }) => dayAndTime(usedTime) }
 ];

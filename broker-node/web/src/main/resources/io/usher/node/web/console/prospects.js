@@ -1,5 +1,5 @@
 // What a user may open, why not the rest, and what a logon would get at this moment.
-import { link } from "./address.js";
+import { chosen, link } from "./address.js";
 import { ask } from "./api.js";
 import { thing } from "./audit-words.js";
 import { explained } from "./decision.js";
@@ -36,7 +36,8 @@ export function prospectCards({ listed, forecast, groups }, user) {
     {
       head: "Test", kind: "buttons",
       cell: ({ resource }) => element("a", {
-        href: link({ find: user, trial: id(resource) }), "aria-label": `Simulate logon to ${id(resource)}`
+        href: link({ view: chosen().view, find: user, trial: id(resource) }),
+        "aria-label": `Simulate logon to ${id(resource)}`
       }, "Simulate logon")
     }
   ];

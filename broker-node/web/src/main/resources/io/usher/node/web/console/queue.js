@@ -3,11 +3,12 @@ import { link } from "./address.js";
 import { now } from "./api.js";
 import { cancelWait } from "./assist.js";
 import { offer, offers } from "./dialog.js";
-import { bdi, card, element, table } from "./dom.js";
+import { card, element, table } from "./dom.js";
+import { userLink } from "./user-link.js";
 import { count, id, span } from "./words.js";
 
 const COLUMNS = [
-  { head: "User", cell: (entry) => element("a", { href: link({ find: entry.user }) }, bdi(entry.user)) },
+  { head: "User", cell: (entry) => userLink(entry.user) },
   { head: "Resource", cell: (entry) => id(entry.resource) },
   { head: "Position", kind: "number", cell: (entry) => count(entry.position) },
   { head: "Waiting for", cell: awaited },

@@ -1,7 +1,7 @@
 // The columns of the reports, on the page and in CSV.
-import { link } from "./address.js";
-import { bar, bdi, burden, element, state } from "./dom.js";
+import { bar, bdi, burden, state } from "./dom.js";
 import { identityName } from "./names.js";
+import { userLink } from "./user-link.js";
 import { clock, count, id, plain } from "./words.js";
 
 /**
@@ -48,7 +48,7 @@ function why({ kind, detail, clientName, count: times }) {
 export const EVENT_COLUMNS = [
   { head: "Time", kind: "time", cell: ({ eventTime }) => clock(eventTime) },
   { head: "Event", cell: what },
-  { head: "User", cell: ({ user }) => user ? element("a", { href: link({ find: user }) }, bdi(user)) : "–" },
+  { head: "User", cell: ({ user }) => user ? userLink(user) : "–" },
   { head: "From", cell: ({ clientAddress }) => bdi(clientAddress || "–") },
   { head: "Resource", cell: ({ resource }) => id(resource) || "–" },
   { head: "Host", cell: ({ host }) => id(host) || "–" },

@@ -4,6 +4,7 @@ import { ask, now } from "./api.js";
 import { disconnect, end, logOff, message, reset } from "./assist.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, remark, state, table } from "./dom.js";
+import { userLink } from "./user-link.js";
 import { id, isolated, span, word } from "./words.js";
 
 /**
@@ -19,7 +20,7 @@ const LEVELS = { STATE_ACTIVE: "good", STATE_IDLE: "good", STATE_LOST: "bad" };
 
 /** @type {import("./report-rows.js").Column<Session>[]} */
 const COLUMNS = [
-  { head: "User", cell: ({ user }) => element("a", { href: link({ find: user }) }, bdi(user)) },
+  { head: "User", cell: ({ user }) => userLink(user) },
   { head: "Resource", cell: ({ resource }) => id(resource) || "–" },
   { head: "Running", cell: ({ runningResources }) => runningResources.map(id).join(", ") || "–" },
   { head: "State", cell: condition },

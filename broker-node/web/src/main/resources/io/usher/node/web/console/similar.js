@@ -6,7 +6,7 @@ import { bdi, card, element, remark, table } from "./dom.js";
 import { readSessions } from "./session-rows.js";
 import { id } from "./words.js";
 
-/** @typedef {{ name: string, kind: string, find: string }} Match */
+/** @typedef {{ name: string, kind: string, href: string }} Match */
 
 const MOST = 20;
 const MAX_HOST_ID = 63;
@@ -25,8 +25,9 @@ export async function readSimilar(sought) {
   ]);
   const users = [...new Set([...sessions, ...signIns, ...known.users].map(({ user }) => String(user)))].sort();
   return [
-    ...users.map((name) => ({ name, kind: "user", find: name })),
-    ...hosts.map((/** @type {{ name: string }} */ { name }) => ({ name: id(name), kind: "host", find: name }))
+    ...users.map((name) => ({ name, kind: "user", href: link({ view: "users", find: name }) })),
+    ...hosts.map((/** @type {{ name: string }} */ { name }) =>
+      ({ name: id(name), kind: "host", href: link({ find: name }) }))
   ].filter(({ name }) => name !== text && name.includes(text));
 }
 
@@ -34,7 +35,7 @@ export async function readSimilar(sought) {
 export function similarCard(matches) {
   /** @type {import("./report-rows.js").Column<Match>[]} */
   const columns = [
-    { head: "Name", cell: ({ name, find }) => element("a", { href: link({ find }) }, bdi(name)) },
+    { head: "Name", cell: ({ name, href }) => element("a", { href }, bdi(name)) },
     { head: "Kind", cell: ({ kind }) => kind }
   ];
   return matches.length > 0 && card("Similar names",

@@ -1,16 +1,16 @@
 // The users that the site knows of, a page at a time.
-import { link } from "./address.js";
 import { ask } from "./api.js";
-import { bdi, burden, element, heading, remark, state, table } from "./dom.js";
+import { burden, element, heading, remark, state, table } from "./dom.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { factorText } from "./second-factor.js";
+import { userLink } from "./user-link.js";
 
 /** @typedef {import("./paging.js").Choice} Choice */
 /** @typedef {{ user: string, signedIn: boolean, sessionCount: number, totp: boolean, passkeys: number }} User */
 
 /** @type {import("./report-rows.js").Column<User>[]} */
 const COLUMNS = [
-  { head: "User", cell: ({ user }) => element("a", { href: link({ view: "users", find: user }) }, bdi(user)) },
+  { head: "User", cell: ({ user }) => userLink(user) },
   { head: "Portal", cell: ({ signedIn }) => signedIn ? state("good", "signed in") : "not signed in" },
   { head: "Second factor", cell: factorText },
   { head: "Sessions", kind: "number", cell: ({ sessionCount }) => burden(sessionCount) }
