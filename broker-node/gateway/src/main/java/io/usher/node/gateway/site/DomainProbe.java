@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -79,12 +80,23 @@ final class DomainProbe {
             if (records == null) {
                 throw new NamingException("it has no SRV records");
             }
-            return Collections.list(records.getAll()).stream()
-                    .map(entry -> entry.toString().replaceAll("^.* |\\.$", ""))
-                    .limit(MAX_FROM_DNS)
-                    .toList();
+            return preferredHosts(Collections.list(records.getAll()));
         } finally {
             dns.close();
         }
+    }
+
+    /**
+     * Returns the hosts that Kerberos tries first.
+     *
+     * @param records priority, weight, port and host of each
+     */
+    static List<String> preferredHosts(List<?> records) {
+        return records.stream()
+                .map(entry -> entry.toString().split(" ", 4))
+                .sorted(Comparator.comparingInt(fields -> Integer.parseInt(fields[0])))
+                .map(fields -> fields[3].replaceFirst("\\.$", ""))
+                .limit(MAX_FROM_DNS)
+                .toList();
     }
 }
