@@ -142,6 +142,20 @@ class ConfigFilesTest {
     }
 
     @Test
+    void aCopyKeepsTheHeadersOfAWebhookWhoseUrlItKeeps() throws IOException {
+        Files.writeString(folder.resolve("url"), "https://127.0.0.1:9/hook");
+        Files.writeString(folder.resolve("headers"), "Authorization: Bearer X");
+        done(apply(site, "config: {webhook: {url-file: url}}"));
+        try (SampleBroker other = SettingsRoundTripTest.upgraded()) {
+            done(apply(other, "config: {webhook: {url-file: url, headers-file: headers}}"));
+
+            copyTo(other);
+
+            assertThat(keys(other)).containsExactly("webhook.headers", "webhook.url");
+        }
+    }
+
+    @Test
     void aSiteOfALowerLevelGetsWhatItCanHold() throws IOException {
         done(apply(site, SETTINGS));
         try (SampleBroker old = new SampleBroker()) {

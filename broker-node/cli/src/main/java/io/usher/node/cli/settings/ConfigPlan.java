@@ -73,12 +73,20 @@ final class ConfigPlan {
             }
             site.settings().stream()
                     .filter(setting -> topic(setting.getKey()).equals(topic))
-                    .filter(setting -> !(setting.getSecret() && values.containsKey(setting.getKey())))
+                    .filter(setting -> !isKept(site, setting, values))
                     .forEach(setting -> wanted.put(setting.getKey(), values.getOrDefault(setting.getKey(), List.of())));
         });
         List<SiteConfigValue> changes = changes(site, wanted);
         plan.add(0, step(site, changes, keys(changes), Map.of()));
         return plan;
+    }
+
+    /** A secret that both sites have stays, and so does one that is bound to it, such as a webhook's headers. */
+    private static boolean isKept(ServedConfig site, SiteConfigSetting setting, Map<String, List<String>> values) {
+        return Stream.concat(Stream.of(setting.getKey()), setting.getBoundKeysList().stream())
+                .filter(values::containsKey)
+                .flatMap(key -> site.find(key).stream())
+                .anyMatch(SiteConfigSetting::getSecret);
     }
 
     /** The sections of sign-in are one topic: host accounts must not be turned off without the directory. */
