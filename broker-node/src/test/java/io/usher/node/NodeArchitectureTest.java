@@ -127,9 +127,6 @@ class NodeArchitectureTest {
     static final ArchRule publicMessagesStayAtTheDoor = noClasses()
             .that()
             .resideOutsideOfPackages(API, PEER, CLI, COMMAND, AGENT, GATEWAY, ENROLLMENT, HTTP, WIRE)
-            // The catalog is what the API says about each key.
-            .and()
-            .resideOutsideOfPackage("io.usher.node.siteconfig..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(PUBLIC_PROTO)

@@ -4,9 +4,9 @@ import static io.usher.node.reference.Markdown.code;
 import static io.usher.node.reference.Markdown.codes;
 import static io.usher.node.reference.Markdown.text;
 
+import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.section.SiteSections;
-import io.usher.proto.v1.SiteConfigSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -27,23 +27,23 @@ final class SiteConfigurationPage {
                     .table(
                             List.of("Key", "Default", "Description"),
                             section.keys().stream()
-                                    .map(key -> row(key.description()))
+                                    .map(SiteConfigurationPage::row)
                                     .toList());
         }
         return page.toString();
     }
 
-    private static List<String> row(SiteConfigSetting key) {
-        StringBuilder description = new StringBuilder(text(key.getHelp()));
-        if (key.getDefaultValuesCount() == 0 && key.getExampleValuesCount() > 0) {
-            description.append(" Example: " + code(String.join(",", key.getExampleValuesList())) + ".");
+    private static List<String> row(ConfigKey<?> key) {
+        StringBuilder description = new StringBuilder(text(key.help()));
+        if (key.defaultTexts().isEmpty() && !key.exampleTexts().isEmpty()) {
+            description.append(" Example: " + code(String.join(",", key.exampleTexts())) + ".");
         }
-        if (key.getSecret()) {
+        if (key.isSecret()) {
             description.append(" **Secret.**");
         }
-        if (key.getBoundKeysCount() > 0) {
-            description.append(" Give it again with a change of " + codes(key.getBoundKeysList()) + ".");
+        if (!key.boundKeys().isEmpty()) {
+            description.append(" Give it again with a change of " + codes(key.boundKeys()) + ".");
         }
-        return List.of(code(key.getKey()), codes(key.getDefaultValuesList()), description.toString());
+        return List.of(code(key.name()), codes(key.defaultTexts()), description.toString());
     }
 }

@@ -6,9 +6,8 @@ import io.usher.node.gateway.directory.DirectoryProbe;
 import io.usher.node.gateway.directory.DirectorySettings;
 import io.usher.node.oidc.ProviderProbe;
 import io.usher.node.siteconfig.ProbeSteps;
+import io.usher.node.siteconfig.ProbeSteps.Step;
 import io.usher.node.wire.FreePorts;
-import io.usher.proto.v1.SiteConfigTestResult;
-import io.usher.proto.v1.SiteConfigTestResult.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,10 +32,10 @@ class SignInProbesTest {
             URI good = server.address("ldaps");
             URI closed = URI.create("ldaps://127.0.0.1:" + FreePorts.next(1));
 
-            SiteConfigTestResult result = probe(server.settings(closed, good), "CORP\\Vera");
+            ProbeSteps.Result result = probe(server.settings(closed, good), "CORP\\Vera");
             assertThat(failure(result)).contains("Connect to " + closed, "firewall");
-            assertThat(result.getUser()).isEqualTo("vera");
-            assertThat(result.getGroupsList()).containsExactly("sales");
+            assertThat(result.user()).isEqualTo("vera");
+            assertThat(result.groups()).containsExactly("sales");
             for (URI insecure : List.of(foreign.address("ldaps"), server.address("plain"))) {
                 assertThat(failure(probe(server.settings(insecure), ""))).contains("Start TLS", "sign-in.directory.ca");
             }
@@ -53,7 +52,7 @@ class SignInProbesTest {
     void ofAProvider() throws Exception {
         try (TestProvider provider = TestProvider.start("127.0.0.1", folder)) {
             String yaml = provider.yaml();
-            assertThat(probe(yaml).getStepsList()).hasSize(5).noneMatch(Step::getFailed);
+            assertThat(probe(yaml).steps()).hasSize(5).noneMatch(Step::isFailed);
             assertThat(failure(probe(yaml.replaceAll(" +ca: .*\n", "")))).contains("discovery", "TLS failed");
             assertThat(failure(probe(yaml.replaceAll("issuer: .*", "$0/")))).startsWith("Compare the issuer");
 
@@ -62,22 +61,22 @@ class SignInProbesTest {
         }
     }
 
-    private static SiteConfigTestResult probe(DirectorySettings settings, String user) throws IOException {
+    private static ProbeSteps.Result probe(DirectorySettings settings, String user) throws IOException {
         ProbeSteps steps = new ProbeSteps();
         new DirectoryProbe(settings, user, steps).run();
         return steps.result();
     }
 
-    private SiteConfigTestResult probe(String yaml) throws Exception {
+    private ProbeSteps.Result probe(String yaml) throws Exception {
         ProbeSteps steps = new ProbeSteps();
         new ProviderProbe(GatewayFile.portal(yaml, folder).oidc().orElseThrow(), REDIRECT, steps).run();
         return steps.result();
     }
 
-    private static String failure(SiteConfigTestResult result) {
+    private static String failure(ProbeSteps.Result result) {
         List<Step> failed =
-                result.getStepsList().stream().filter(Step::getFailed).toList();
+                result.steps().stream().filter(Step::isFailed).toList();
         assertThat(failed).hasSize(1);
-        return failed.get(0).getTitle() + ": " + failed.get(0).getDetail();
+        return failed.get(0).title() + ": " + failed.get(0).detail();
     }
 }

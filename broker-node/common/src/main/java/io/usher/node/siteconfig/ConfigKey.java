@@ -1,11 +1,5 @@
 package io.usher.node.siteconfig;
 
-import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_BOOLEAN;
-import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_CHOICE;
-import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_LIST;
-import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_MULTILINE;
-import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_TEXT;
-
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
@@ -14,7 +8,6 @@ import io.usher.node.config.option.OptionTypes;
 import io.usher.node.config.option.RawValue;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
-import io.usher.proto.v1.SiteConfigSetting;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -28,24 +21,28 @@ import java.util.stream.Stream;
  * from it.
  *
  * @param option its key, type, default and help
- * @param description what the API says about it
+ * @param boundKeys for a secret, the keys that cannot change unless it is given again
  */
-public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
+public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List<String> boundKeys) {
     private static final ValueOrigin SITE = new ValueOrigin(ValueOrigin.Source.FILE, "site");
+
+    /** How a value is entered. */
+    public enum Input {
+        TEXT,
+        LIST,
+        BOOLEAN,
+        CHOICE,
+        MULTILINE
+    }
+
+    /** How a form shows a key. */
+    public record Field(String label, Input input, List<String> choices, boolean isAdvanced) {}
 
     /** A key with the name, type, default and help of an option. */
     public static <T> ConfigKey<T> of(String label, Option<T> option) {
-        var scalar = option.type().equals(OptionTypes.BOOLEAN) ? TYPE_BOOLEAN : TYPE_TEXT;
-        return new ConfigKey<>(
-                option,
-                SiteConfigSetting.newBuilder()
-                        .setKey(option.key())
-                        .setLabel(label)
-                        .setHelp(String.join(" ", option.purpose()))
-                        .setType(option.type() instanceof ListType<?> ? TYPE_LIST : scalar)
-                        .addAllDefaultValues(items(option.defaultText().orElse("")))
-                        .addAllExampleValues(items(option.example()))
-                        .build());
+        Input scalar = option.type().equals(OptionTypes.BOOLEAN) ? Input.BOOLEAN : Input.TEXT;
+        Input input = option.type() instanceof ListType<?> ? Input.LIST : scalar;
+        return new ConfigKey<>(option, new Field(label, input, List.of(), false), false, List.of());
     }
 
     /** A key that takes any text. */
@@ -67,41 +64,44 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
      *     They are part of the seal, so the list cannot change after a release, except by new keys.
      */
     public ConfigKey<T> secret(ConfigKey<?>... boundTo) {
-        return with(description.toBuilder()
-                .setSecret(true)
-                .addAllBoundKeys(Stream.of(boundTo).map(ConfigKey::name).toList()));
+        return new ConfigKey<>(option, field, true, Stream.of(boundTo).map(ConfigKey::name).toList());
     }
 
     /** The same key for the content of a text file. */
     public ConfigKey<T> multiline() {
-        return with(description.toBuilder().setType(TYPE_MULTILINE));
+        return with(new Field(field.label(), Input.MULTILINE, List.of(), field.isAdvanced()));
     }
 
     /** The same key with the words that its type accepts, for forms. */
     public ConfigKey<T> choices(String... words) {
-        return with(description.toBuilder().setType(TYPE_CHOICE).addAllChoices(List.of(words)));
+        return with(new Field(field.label(), Input.CHOICE, List.of(words), field.isAdvanced()));
     }
 
     /** The same key as one that few sites need. */
     public ConfigKey<T> advanced() {
-        return with(description.toBuilder().setAdvanced(true));
+        return with(new Field(field.label(), field.input(), field.choices(), true));
     }
 
-    private ConfigKey<T> with(SiteConfigSetting.Builder changed) {
-        return new ConfigKey<>(option, changed.build());
+    private ConfigKey<T> with(Field changed) {
+        return new ConfigKey<>(option, changed, isSecret, boundKeys);
     }
 
     public String name() {
         return option.key();
     }
 
-    /** For a secret, the keys that cannot change unless it is given again. */
-    public List<String> boundKeys() {
-        return description.getBoundKeysList();
+    public String help() {
+        return String.join(" ", option.purpose());
     }
 
-    public boolean isSecret() {
-        return description.getSecret();
+    /** The default, or its items; empty if there is none. */
+    public List<String> defaultTexts() {
+        return items(option.defaultText().orElse(""));
+    }
+
+    /** The example, or its items; empty if there is none. */
+    public List<String> exampleTexts() {
+        return items(option.example());
     }
 
     /**
@@ -110,8 +110,8 @@ public record ConfigKey<T>(Option<T> option, SiteConfigSetting description) {
      * @throws IllegalArgumentException with a message that contains no secret
      */
     public T parse(List<String> texts) {
-        boolean isList = description.getType() == TYPE_LIST;
-        boolean isMultiline = description.getType() == TYPE_MULTILINE;
+        boolean isList = field.input() == Input.LIST;
+        boolean isMultiline = field.input() == Input.MULTILINE;
         if (!isList && texts.size() != 1) {
             throw new IllegalArgumentException("takes one value, found " + texts.size());
         }

@@ -2,7 +2,6 @@ package io.usher.node.siteconfig;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.usher.proto.v1.SiteConfigValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,23 +21,6 @@ public record ConfigValues(Map<String, List<String>> texts) {
     public ConfigValues {
         texts = ImmutableSortedMap.copyOf(
                 Maps.transformValues(Maps.filterValues(texts, items -> !items.isEmpty()), List::copyOf));
-    }
-
-    /** The values in a message. */
-    public static ConfigValues of(List<SiteConfigValue> values) {
-        Map<String, List<String>> texts = new TreeMap<>();
-        values.forEach(value -> texts.put(value.getKey(), value.getValuesList()));
-        return new ConfigValues(texts);
-    }
-
-    /** The values for a message, including the secrets. */
-    public List<SiteConfigValue> toProto() {
-        return texts.entrySet().stream()
-                .map(entry -> SiteConfigValue.newBuilder()
-                        .setKey(entry.getKey())
-                        .addAllValues(entry.getValue())
-                        .build())
-                .toList();
     }
 
     /** The same with another value of a key; without one, the key is unset. */

@@ -2,8 +2,7 @@ package io.usher.node.siteconfig;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import io.usher.proto.v1.SiteConfigTestResult;
-import io.usher.proto.v1.SiteConfigTestResult.Step;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Records the steps of a section's test. Thread-safe, so that a test that hangs can report how far it got. */
@@ -11,28 +10,36 @@ public final class ProbeSteps {
     private static final int MAX_STEPS = 64;
     private static final int MAX_TEXT = 400;
 
-    private final SiteConfigTestResult.Builder result = SiteConfigTestResult.newBuilder();
+    private final List<Step> steps = new ArrayList<>();
     private String title = "Load the settings";
     private String remedy = "";
+    private String user = "";
+    private List<String> groups = List.of();
+
+    /** A step that has ended. */
+    public record Step(String title, boolean isFailed, String detail) {}
+
+    /** The steps of a test, and the user that it found; that is empty if there is none. */
+    public record Result(List<Step> steps, String user, List<String> groups) {}
 
     /** Begins a step, with what to do if it fails; empty if the cause will say that. */
     public synchronized void begin(String title, String remedy) {
-        this.title = title;
+        this.title = oneLine(title, MAX_TEXT);
         this.remedy = remedy;
     }
 
     /** Ends the step with what it found. */
     public synchronized void pass(String detail) {
-        if (result.getStepsCount() < MAX_STEPS) {
-            result.addSteps(step().setDetail(oneLine(detail, MAX_TEXT)));
+        if (steps.size() < MAX_STEPS) {
+            steps.add(new Step(title, false, oneLine(detail, MAX_TEXT)));
         }
     }
 
     /** Ends the step with the cause of its failure. */
     public synchronized void fail(String cause) {
-        if (result.getStepsCount() <= MAX_STEPS) {
+        if (steps.size() <= MAX_STEPS) {
             String advice = remedy.isEmpty() ? "" : "; " + oneLine(remedy, MAX_TEXT);
-            result.addSteps(step().setFailed(true).setDetail(oneLine(cause, MAX_TEXT) + advice));
+            steps.add(new Step(title, true, oneLine(cause, MAX_TEXT) + advice));
         }
     }
 
@@ -44,16 +51,13 @@ public final class ProbeSteps {
 
     /** Records the user that was looked up. */
     public synchronized void found(String user, List<String> groups) {
-        result.setUser(user).clearGroups().addAllGroups(groups);
+        this.user = user;
+        this.groups = List.copyOf(groups);
     }
 
     /** Returns the steps so far. */
-    public synchronized SiteConfigTestResult result() {
-        return result.build();
-    }
-
-    private Step.Builder step() {
-        return Step.newBuilder().setTitle(oneLine(title, MAX_TEXT));
+    public synchronized Result result() {
+        return new Result(List.copyOf(steps), user, groups);
     }
 
     /** Makes a text that may quote a server fit for a log or a terminal. */

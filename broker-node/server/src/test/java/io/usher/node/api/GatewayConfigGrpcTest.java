@@ -14,6 +14,7 @@ import io.usher.node.api.gateway.GatewayWarnings;
 import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.OidcSection;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
@@ -39,7 +40,7 @@ class GatewayConfigGrpcTest {
     private static final GatewayTestJob TEST = GatewayTestJob.newBuilder()
             .setId("t1")
             .setSection("sign-in.oidc")
-            .addAllValues(VALUES.toProto())
+            .addAllValues(ConfigTexts.toProto(VALUES.texts()))
             .build();
 
     private final ApiFixture api = new ApiFixture().furnish();
@@ -67,7 +68,7 @@ class GatewayConfigGrpcTest {
             request.setEtag(refused.getEtag());
         }
         SyncGatewayConfigResponse granted = sync("gw1", Role.PORTAL);
-        assertThat(ConfigValues.of(granted.getSections(0).getValuesList())).isEqualTo(VALUES);
+        assertThat(new ConfigValues(ConfigTexts.fromProto(granted.getSections(0).getValuesList()))).isEqualTo(VALUES);
         request.setEtag(granted.getEtag());
         assertThat(sync("gw1", Role.PORTAL).getSectionsList()).isEmpty();
     }
@@ -115,7 +116,7 @@ class GatewayConfigGrpcTest {
         api.actAs(Caller.local(Identity.ROOT, ""));
         SiteConfigServiceGrpc.newBlockingStub(api.channel)
                 .updateSiteConfig(UpdateSiteConfigRequest.newBuilder()
-                        .addAllChanges(VALUES.toProto())
+                        .addAllChanges(ConfigTexts.toProto(VALUES.texts()))
                         .build());
     }
 

@@ -8,7 +8,7 @@ import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.security.LockoutOption;
-import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteConfigSetting;
@@ -46,7 +46,7 @@ abstract class ConfigChangeCommand extends ChangeCommand {
         List<SiteConfigSetting> changed = site.settings().stream()
                 .filter(setting -> keys.contains(setting.getKey()))
                 .toList();
-        printer.list(response, changed, layout(ConfigValues.of(changes).texts()));
+        printer.list(response, changed, layout(ConfigTexts.fromProto(changes)));
         if (changed.isEmpty()) {
             printNote("Nothing to change: the site already has this configuration");
         } else {

@@ -15,7 +15,7 @@ class ConfigValueFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> seeds() {
         return SiteSections.CATALOG.keys().stream()
-                .flatMap(key -> key.description().getExampleValuesList().stream())
+                .flatMap(key -> key.exampleTexts().stream())
                 .map(example -> example.getBytes(StandardCharsets.UTF_8))
                 .toList();
     }

@@ -34,7 +34,7 @@ class SiteSectionsTest {
         for (ConfigKey<?> key : SiteSections.CATALOG.keys()) {
             Optional<?> expected = key.option().defaultValue();
             if (expected.isPresent()) {
-                Object typed = key.parse(key.description().getDefaultValuesList());
+                Object typed = key.parse(key.defaultTexts());
                 assertThat(typed).as(key.name()).isEqualTo(expected.get());
             }
         }

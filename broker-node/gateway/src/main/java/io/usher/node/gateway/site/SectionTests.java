@@ -5,6 +5,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.ProbeSteps;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.GatewayTestOutcome;
@@ -73,7 +74,7 @@ final class SectionTests implements AutoCloseable {
         Probe probe = probes.getOrDefault(
                 test.getSection(), (values, user, same) -> same.fail("this gateway has no such test; upgrade it"));
         Future<ProbeSteps> running = threads.submit(() -> {
-            probe.run(ConfigValues.of(test.getValuesList()), test.getUser(), steps);
+            probe.run(new ConfigValues(ConfigTexts.fromProto(test.getValuesList())), test.getUser(), steps);
             return steps;
         });
         try {
@@ -89,7 +90,15 @@ final class SectionTests implements AutoCloseable {
         } finally {
             running.cancel(true);
         }
-        return steps.result();
+        return toProto(steps.result());
+    }
+
+    private static SiteConfigTestResult toProto(ProbeSteps.Result result) {
+        var message = SiteConfigTestResult.newBuilder().setUser(result.user()).addAllGroups(result.groups());
+        for (ProbeSteps.Step step : result.steps()) {
+            message.addStepsBuilder().setTitle(step.title()).setFailed(step.isFailed()).setDetail(step.detail());
+        }
+        return message.build();
     }
 
     @Override

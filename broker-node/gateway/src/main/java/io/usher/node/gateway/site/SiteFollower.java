@@ -8,6 +8,7 @@ import io.usher.core.model.gateway.SectionStatus;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.ProbeSteps;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GatewaySectionStatus;
@@ -162,7 +163,7 @@ public final class SiteFollower implements AutoCloseable {
         applied.remove(id);
         try {
             if (section.getError().isEmpty()) {
-                subscriber.apply(ConfigValues.of(section.getValuesList()));
+                subscriber.apply(new ConfigValues(ConfigTexts.fromProto(section.getValuesList())));
                 applied.put(id, section);
                 if (firstRead.isDone() || section.getValuesCount() > 0) {
                     LOG.info("applied the site's {} settings", id);

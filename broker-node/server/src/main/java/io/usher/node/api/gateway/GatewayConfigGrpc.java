@@ -26,6 +26,7 @@ import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.siteconfig.section.SiteSections;
 import io.usher.node.siteconfig.section.WindowsSection;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GatewayTestJob;
 import io.usher.proto.v1.SiteConfigTestResult;
@@ -84,7 +85,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
         GatewayTestJob test = GatewayTestJob.newBuilder()
                 .setId(UUID.randomUUID().toString())
                 .setSection(section.id())
-                .addAllValues(values.toProto())
+                .addAllValues(ConfigTexts.toProto(values.texts()))
                 .setUser(user)
                 .build();
         return call.read(Freshness.STALE, view -> GatewaySections.followers(view, section))
@@ -143,7 +144,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
             return CompletableFuture.completedFuture(opened.setError(access.refusal()));
         }
         return store.open(config, section)
-                .thenApply(values -> opened.addAllValues(values.toProto()))
+                .thenApply(values -> opened.addAllValues(ConfigTexts.toProto(values.texts())))
                 .exceptionallyCompose(failure -> StatusMapping.unwrap(failure) instanceof SecretUnavailableException e
                         ? CompletableFuture.completedFuture(opened.setError(String.valueOf(e.getMessage())))
                         : CompletableFuture.failedFuture(failure));

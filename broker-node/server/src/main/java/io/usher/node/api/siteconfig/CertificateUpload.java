@@ -12,6 +12,7 @@ import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.tls.ServerCertificate;
 import io.usher.node.tls.SuppliedCertificate;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.InstallPortalCertificateRequest;
 import io.usher.proto.v1.InstallPortalCertificateResponse;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
@@ -100,7 +101,7 @@ record CertificateUpload(ConfigUpdates updates, Call call, InstallPortalCertific
                 .with(PortalSection.CERTIFICATE, PemFiles.text(chain))
                 .with(PortalSection.KEY, PemFiles.text(certificate.key()));
         return UpdateSiteConfigRequest.newBuilder()
-                .addAllChanges(values.toProto())
+                .addAllChanges(ConfigTexts.toProto(values.texts()))
                 .setRequestId(request.getRequestId())
                 .setValidateOnly(request.getValidateOnly())
                 .build();

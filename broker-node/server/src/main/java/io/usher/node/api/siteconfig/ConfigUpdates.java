@@ -20,6 +20,7 @@ import io.usher.node.factor.FactorKey;
 import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteConfigResponse;
@@ -54,7 +55,7 @@ public final class ConfigUpdates {
         }
         ConfigDraft.checkShape(checks, catalog.keys(), request.getChangesList());
         checks.required("etag", () -> Names.optional(request.getEtag(), LogPosition::parse));
-        ConfigValues given = ConfigValues.of(request.getChangesList());
+        ConfigValues given = new ConfigValues(ConfigTexts.fromProto(request.getChangesList()));
         boolean hasSecret = catalog.keys().stream().anyMatch(key -> key.isSecret() && given.isSet(key));
         return call.read(Freshness.LINEARIZABLE, view -> view.config().sealingKeys())
                 .thenCompose(used -> store.keyring(used.value()))

@@ -87,7 +87,17 @@ public final class SiteConfigGrpc extends SiteConfigServiceGrpc.SiteConfigServic
     }
 
     private static SiteConfigSetting setting(ConfigKey<?> key, SiteConfig config, Keyring keyring) {
-        SiteConfigSetting.Builder setting = key.description().toBuilder();
+        SiteConfigSetting.Builder setting = SiteConfigSetting.newBuilder()
+                .setKey(key.name())
+                .setLabel(key.field().label())
+                .setHelp(key.help())
+                .setType(type(key.field().input()))
+                .addAllChoices(key.field().choices())
+                .setAdvanced(key.field().isAdvanced())
+                .addAllDefaultValues(key.defaultTexts())
+                .addAllExampleValues(key.exampleTexts())
+                .setSecret(key.isSecret())
+                .addAllBoundKeys(key.boundKeys());
         config.find(key.name()).ifPresent(entry -> {
             setting.setIsSet(true);
             if (!entry.isSecret()) {
@@ -97,6 +107,16 @@ public final class SiteConfigGrpc extends SiteConfigServiceGrpc.SiteConfigServic
             }
         });
         return setting.build();
+    }
+
+    private static SiteConfigSetting.Type type(ConfigKey.Input input) {
+        return switch (input) {
+            case TEXT -> SiteConfigSetting.Type.TYPE_TEXT;
+            case LIST -> SiteConfigSetting.Type.TYPE_LIST;
+            case BOOLEAN -> SiteConfigSetting.Type.TYPE_BOOLEAN;
+            case CHOICE -> SiteConfigSetting.Type.TYPE_CHOICE;
+            case MULTILINE -> SiteConfigSetting.Type.TYPE_MULTILINE;
+        };
     }
 
     @Override
