@@ -10,7 +10,6 @@ import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
 import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SignInGrpc;
-import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.WhatIfGrpc;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.access.StaffAccounts;
@@ -32,21 +31,11 @@ import io.usher.node.api.enrollment.OwnSite;
 import io.usher.node.api.gateway.GatewayConfigGrpc;
 import io.usher.node.api.gateway.SharedAddressGrpc;
 import io.usher.node.api.gateway.SharedCertificates;
-import io.usher.node.api.mapping.RoleMapping;
-import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerFacts;
-import io.usher.node.api.membership.BrokerGrpc;
-import io.usher.node.api.membership.InvitedBrokers;
-import io.usher.node.api.membership.PrimaryCalls;
-import io.usher.node.api.membership.SiteUpgrade;
-import io.usher.node.api.membership.SupportedLevels;
 import io.usher.node.api.server.ApiServer;
-import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
 import io.usher.node.api.server.ServiceGate;
 import io.usher.node.api.server.SiteServices;
-import io.usher.node.api.signin.SignInAttemptGrpc;
-import io.usher.node.api.signin.SignInAttempts;
 import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.watch.AssignmentWatches;
@@ -55,12 +44,9 @@ import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.MissedArrivals;
-import io.usher.node.oidc.OidcTokens;
 import io.usher.node.peer.AccessRecordService;
 import io.usher.node.peer.AuthorityService;
 import io.usher.node.peer.FactorKeyService;
-import io.usher.node.peer.GatewayTestRelay;
-import io.usher.node.peer.GrpcForwarder;
 import io.usher.node.peer.MembershipService;
 import io.usher.node.peer.PeerChannels;
 import io.usher.node.peer.PeerServer;
@@ -68,37 +54,27 @@ import io.usher.node.peer.PeerStatuses;
 import io.usher.node.peer.QuestionLink;
 import io.usher.node.peer.QuestionService;
 import io.usher.node.pki.TlsDirectory;
-import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
-import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.BrokerKey;
-import io.usher.node.tls.ReloadedTls;
-import io.usher.node.tls.ReloadedTrust;
 import io.usher.node.wire.VirtualIps;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLSession;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds what a broker serves to clients, agents and other brokers, and connects it with the other parts. */
 final class BrokerServices {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerServices.class);
 
     private final ServerSettings settings;
     private final Foundation parts;
@@ -157,14 +133,13 @@ final class BrokerServices {
         ClusterGrpc cluster = cluster(calls, others).reporting(sections);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
-        BrokersAndSite brokers = brokers(calls, watches, others);
+        var primary = new PrimaryServices(calls, parts, watches, others, new StaffAccounts(settings.administrators()));
+        primary.begin(threads);
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
-        serveBrokers(calls, cluster, brokers, new LocalAgents(calls, notices), rotation);
-        Authorization door = door(calls, rotation);
-        List<BindableService> own = List.of(
-                brokers.forClients(),
-                brokers.siteForClients(),
-                brokers.attemptsForClients(),
+        serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
+        var door = new AuthorizationWiring(settings, parts.replication(), threads, open).begin(calls, rotation);
+        List<BindableService> own = new ArrayList<>(primary.forClients());
+        own.addAll(List.of(
                 new SessionGrpc(calls, tickets, watches),
                 new QueueGrpc(calls, waiting),
                 open.add(new WhatIfGrpc(calls)),
@@ -176,14 +151,14 @@ final class BrokerServices {
                 new SignInGrpc(calls, door),
                 enrollment(calls),
                 sharedAddress(calls),
-                gatewayConfig(calls, brokers),
+                gatewayConfig(calls, primary),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
-                agents);
+                agents));
         var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = listen(services, agents, watches, waiting);
@@ -242,8 +217,8 @@ final class BrokerServices {
         return new EnrollmentGrpc(calls, tlsDirectory(), site, Clock.systemUTC());
     }
 
-    private GatewayConfigGrpc gatewayConfig(Calls calls, BrokersAndSite brokers) {
-        return SiteConfigWiring.forGateways(calls, parts, threads, brokers.gatewayTests())
+    private GatewayConfigGrpc gatewayConfig(Calls calls, PrimaryServices primary) {
+        return SiteConfigWiring.forGateways(calls, parts, threads, primary.gatewayTests())
                 .addTo(configHooks);
     }
 
@@ -256,31 +231,6 @@ final class BrokerServices {
 
     private Optional<TlsDirectory> tlsDirectory() {
         return parts.config().security().tlsDirectory().map(TlsDirectory::new);
-    }
-
-    private Authorization door(Calls calls, RotationWiring rotation) throws IOException {
-        settings.administrators()
-                .forEach(identity -> RoleMapping.warning(identity)
-                        .ifPresent(warning -> LOG.warn("security.administrators: {}", warning)));
-        Optional<OidcTokens> tokens = settings.oidc().isPresent()
-                ? Optional.of(open.add(OidcTokens.start(settings.oidc().get(), Clock.systemUTC())))
-                : Optional.empty();
-        CatchUpCheck catchUp = new CatchUpCheck(parts.replication());
-        threads.repeat(CatchUpCheck.TICK, catchUp::tick);
-        rotation.begin(catchUp::isDone);
-        Optional<Path> authorities = settings.server().tls().flatMap(ApiServerSettings.Tls::clientAuthorities);
-        Optional<ReloadedTrust> trust =
-                authorities.isPresent() ? Optional.of(ReloadedTls.trust(authorities.get())) : Optional.empty();
-        Predicate<SSLSession> showsRevoked = session ->
-                rotation.refuses(session) || (trust.isPresent() && trust.get().isRevoked(session));
-        return new Authorization(
-                        parts.replication()::roles,
-                        settings.administrators(),
-                        tokens,
-                        () -> catchUp.isDone() && rotation.isCurrent(),
-                        showsRevoked)
-                .withSignIns(
-                        calls, certificate -> trust.isPresent() && trust.get().isRevoked(certificate));
     }
 
     private SiteId site() {
@@ -299,23 +249,13 @@ final class BrokerServices {
         return new Headers(self(), parts.replication()::term);
     }
 
-    /** Serves other brokers in the same way as clients, except that a call of another broker is not forwarded again. */
     private void serveBrokers(
-            Calls calls, ClusterGrpc cluster, BrokersAndSite services, LocalAgents agents, RotationWiring rotation)
+            Calls calls, ClusterGrpc cluster, PrimaryServices primary, LocalAgents agents, RotationWiring rotation)
             throws IOException {
-        JoiningBrokers joiningBrokers = services.joiningBrokers();
         MembershipService members = new MembershipService(
-                site(), parts.replication(), parts.channels(), joiningBrokers, parts.belonging()::met);
-        open.add(PeerServer.start(
-                settings.replication().group(),
-                parts.replication().endpoint(),
-                parts.duties(),
-                List.of(
-                        cluster,
-                        services.forPeers(),
-                        services.siteForPeers(),
-                        services.attemptsForPeers(),
-                        services.gatewayTests(),
+                site(), parts.replication(), parts.channels(), primary.joiningBrokers(), parts.belonging()::met);
+        List<BindableService> services = new ArrayList<>(primary.forPeers());
+        services.addAll(List.of(cluster, primary.gatewayTests(),
                         members,
                         backups.forPeers(calls),
                         succession.probes(),
@@ -323,40 +263,8 @@ final class BrokerServices {
                         new QuestionService(agents),
                         rotation.forPeers(),
                         new FactorKeyService(factorKeys, threads.disk()),
-                        new AuthorityService(tlsDirectory(), threads.disk()))));
-    }
-
-    private record BrokersAndSite(
-            JoiningBrokers joiningBrokers,
-            BrokerGrpc forClients,
-            BrokerGrpc forPeers,
-            SiteGrpc siteForClients,
-            SiteGrpc siteForPeers,
-            SignInAttemptGrpc attemptsForClients,
-            SignInAttemptGrpc attemptsForPeers,
-            GatewayTestRelay gatewayTests) {}
-
-    private BrokersAndSite brokers(Calls calls, WatchStreams watches, PeerStatuses others) throws IOException {
-        Replication replication = parts.replication();
-        GroupControl control = replication.control();
-        JoiningBrokers joiningBrokers = new JoiningBrokers();
-        BrokerAddition admissions = new BrokerAddition(control, joiningBrokers);
-        threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
-        PrimaryCalls anywhere =
-                new PrimaryCalls(control, new GrpcForwarder(replication::otherPrimary, parts.channels()));
-        PrimaryCalls hereOnly = PrimaryCalls.hereOnly(control);
-        SupportedLevels levels = new SupportedLevels(control.self(), BuildVersion.text(), others);
-        StaffAccounts staff = new StaffAccounts(settings.administrators());
-        SignInAttempts attempts = new SignInAttempts(calls);
-        return new BrokersAndSite(
-                joiningBrokers,
-                new BrokerGrpc(calls, watches, anywhere, admissions, others),
-                new BrokerGrpc(calls, watches, hereOnly, admissions, others),
-                new SiteGrpc(calls, new SiteUpgrade(anywhere, levels)),
-                new SiteGrpc(calls, new SiteUpgrade(hereOnly, levels)),
-                new SignInAttemptGrpc(calls, anywhere, attempts, staff),
-                new SignInAttemptGrpc(calls, hereOnly, attempts, staff),
-                new GatewayTestRelay(calls, control, anywhere));
+                        new AuthorityService(tlsDirectory(), threads.disk())));
+        open.add(PeerServer.start(settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));
     }
 
     private PeerStatuses others() {

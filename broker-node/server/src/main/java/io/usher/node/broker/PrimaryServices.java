@@ -1,0 +1,81 @@
+package io.usher.node.broker;
+
+import io.grpc.BindableService;
+import io.usher.node.api.SiteGrpc;
+import io.usher.node.api.access.StaffAccounts;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.membership.BrokerAddition;
+import io.usher.node.api.membership.BrokerGrpc;
+import io.usher.node.api.membership.InvitedBrokers;
+import io.usher.node.api.membership.PrimaryCalls;
+import io.usher.node.api.membership.SiteUpgrade;
+import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.signin.SignInAttemptGrpc;
+import io.usher.node.api.signin.SignInAttempts;
+import io.usher.node.api.watch.WatchStreams;
+import io.usher.node.peer.GatewayTestRelay;
+import io.usher.node.peer.GrpcForwarder;
+import io.usher.node.peer.PeerStatuses;
+import io.usher.node.primary.JoiningBrokers;
+import io.usher.node.replication.GroupControl;
+import io.usher.node.telemetry.BuildVersion;
+import java.util.List;
+
+/** Builds the services that only the primary can serve. A secondary forwards their calls. */
+final class PrimaryServices {
+
+    private final JoiningBrokers joiningBrokers = new JoiningBrokers();
+    private final Calls calls;
+    private final WatchStreams watches;
+    private final PeerStatuses others;
+    private final StaffAccounts staff;
+    private final GroupControl control;
+    private final PrimaryCalls forwarding;
+    private final BrokerAddition admissions;
+    private final SignInAttempts attempts;
+    private final SupportedLevels levels;
+    private final GatewayTestRelay gatewayTests;
+
+    PrimaryServices(
+            Calls calls, BrokerServices.Foundation parts, WatchStreams watches, PeerStatuses others, StaffAccounts staff) {
+        this.calls = calls;
+        this.watches = watches;
+        this.others = others;
+        this.staff = staff;
+        control = parts.replication().control();
+        forwarding = new PrimaryCalls(control, new GrpcForwarder(parts.replication()::otherPrimary, parts.channels()));
+        admissions = new BrokerAddition(control, joiningBrokers);
+        attempts = new SignInAttempts(calls);
+        levels = new SupportedLevels(control.self(), BuildVersion.text(), others);
+        gatewayTests = new GatewayTestRelay(calls, control, forwarding);
+    }
+
+    /** Begins to add invited brokers to the group. */
+    void begin(BrokerThreads threads) {
+        threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
+    }
+
+    List<BindableService> forClients() {
+        return services(forwarding);
+    }
+
+    /** A call from another broker is not forwarded again. */
+    List<BindableService> forPeers() {
+        return services(PrimaryCalls.hereOnly(control));
+    }
+
+    private List<BindableService> services(PrimaryCalls primary) {
+        return List.of(
+                new BrokerGrpc(calls, watches, primary, admissions, others),
+                new SiteGrpc(calls, new SiteUpgrade(primary, levels)),
+                new SignInAttemptGrpc(calls, primary, attempts, staff));
+    }
+
+    JoiningBrokers joiningBrokers() {
+        return joiningBrokers;
+    }
+
+    GatewayTestRelay gatewayTests() {
+        return gatewayTests;
+    }
+}
