@@ -99,7 +99,7 @@ record Machine(String name, Path root, String address) {
         for (int attempt = 1; attempt < 3 && result.exit() == PARTLY_DONE; attempt++) {
             result = attempt(arguments);
         }
-        assertThat(result.exit()).as(arguments + ": " + result.output()).isZero();
+        assertThat(result.exit()).as(arguments + "\n" + result.output()).isZero();
         return result.output();
     }
 

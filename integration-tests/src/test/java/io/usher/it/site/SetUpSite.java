@@ -69,13 +69,21 @@ final class SetUpSite implements AutoCloseable {
         assertThat(machine("m3").setUp(join)).contains("Its existing gateway was not changed");
         assertThat(gateway).hasContent("# by hand");
         awaitPortal("m2");
-        // The login asks for new brokers once a minute, and this spares the wait.
+        // A broker registers its address shortly after it has joined. Until the login lists it, --server with that
+        // address would connect without the login's certificate.
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(refreshLogin())
+                        .contains(machine("m2").address() + ":7400", machine("m3").address() + ":7400"));
+    }
+
+    /** Returns the login's brokers. It asks for new ones once a minute, and this spares the wait. */
+    private String refreshLogin() throws IOException, InterruptedException {
         try (Stream<Path> files = Files.walk(machine("home").root())) {
-            for (Path servers : files.filter(file -> file.endsWith("servers")).toList()) {
-                Files.setLastModifiedTime(servers, FileTime.fromMillis(0));
-            }
+            Path servers = files.filter(file -> file.endsWith("servers")).findAny().orElseThrow();
+            Files.setLastModifiedTime(servers, FileTime.fromMillis(0));
+            usher("broker list");
+            return Files.readString(servers);
         }
-        usher("broker list");
     }
 
     /** Returns a machine, and installs it at its first use. */
