@@ -1,6 +1,7 @@
 package io.usher.it.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.usher.it.signin.Slapd;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +58,8 @@ class SecurityIT {
                     .contains("The portal was not set up", "usher broker join");
         }
         site.create();
+        Path passphrase = Files.writeString(folder.resolve("passphrase"), "correct horse battery staple\n");
+        site.usher("backup schedule --passphrase-file " + passphrase);
     }
 
     @AfterAll
@@ -104,6 +108,18 @@ class SecurityIT {
     void allPortalsFollowTheSitesDirectoryAndProvider(@TempDir Path folder) throws Exception {
         Slapd.assumeInstalled();
         new DirectoryChecks(site, folder).allPortalsFollow();
+    }
+
+    @Test
+    @Order(105)
+    void brokersThatJoinLaterFetchThePassphraseAndTakeBackups() throws Exception {
+        site.addBrokers();
+
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(site.usher("backup list"))
+                        .containsPattern("m2 .*VERIFIED")
+                        .containsPattern("m3 .*VERIFIED"));
     }
 
     @Test
