@@ -3,9 +3,19 @@ package io.usher.it.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.usher.node.enrollment.EnrollmentClient;
+import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
+import io.usher.node.enrollment.EnrollmentClient.Joined;
+import io.usher.node.enrollment.JoinTokenText;
+import io.usher.node.pki.AuthorityFiles;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.TlsDirectory;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** What the printed tokens are good for, and how a host keeps its name and its pool. */
 record EnrollmentChecks(SetUpSite site) {
@@ -52,6 +62,34 @@ record EnrollmentChecks(SetUpSite site) {
         } finally {
             host.kill();
         }
+    }
+
+    void awaitKeysAtTheOtherBrokers() {
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> AuthorityFiles.areThere(keysOf("m2")) && AuthorityFiles.areThere(keysOf("m3")));
+    }
+
+    /** For a site that has lost m1. */
+    void theOtherBrokersIssueCertificatesAndLogNoSecret() throws Exception {
+        JoinTokenText token = JoinTokenText.parse(site.usher("token create host --pool office -o name"));
+        TlsDirectory files = new TlsDirectory(site.machine("e3").root().resolve("tls"));
+
+        Joined host = new EnrollmentClient(token, files.path())
+                .join(new JoinRequest("e3", List.of(), Optional.empty()), Duration.ofMinutes(2));
+
+        assertThat(host.pool()).contains("office");
+        assertThat(PemFiles.readCertificates(files.authority()))
+                .isEqualTo(PemFiles.readCertificates(keysOf("m1").authority()));
+        String key = Files.readAllLines(keysOf("m2").authorityKey()).get(2);
+        for (String broker : List.of("m1", "m2", "m3")) {
+            assertThat(site.machine(broker).log("broker"))
+                    .isNotEmpty()
+                    .doesNotContain(key, token.text(), token.secret().toString());
+        }
+    }
+
+    private TlsDirectory keysOf(String broker) throws IOException {
+        return new TlsDirectory(site.machine(broker).root().resolve("var/lib/usher-tls"));
     }
 
     private String join() {

@@ -225,6 +225,7 @@ class SecurityIT {
         secondFactor.awaitKeyAt("m2");
         secondFactor.useACodeAt("m1");
         new GatewayChecks(site).bothAreListedWithTheirCertificates();
+        new EnrollmentChecks(site).awaitKeysAtTheOtherBrokers();
 
         site.machine("m1").kill();
 
@@ -233,6 +234,7 @@ class SecurityIT {
         site.awaitPortal("m2");
         assertThat(site.usher("cluster status")).contains("PRIMARY", "SECONDARY", "NO-ANSWER");
         new AccessRecordChecks(site).outlivesTheFirstBroker();
+        new EnrollmentChecks(site).theOtherBrokersIssueCertificatesAndLogNoSecret();
         Machine host = site.machine("h1");
         // As a real agent does: h1 joined before m2, and a simulated agent saves nothing.
         Files.writeString(
