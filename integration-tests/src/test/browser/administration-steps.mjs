@@ -11,6 +11,22 @@ export async function fill(page, texts) {
   }
 }
 
+export async function expandGroups(page) {
+  for (const group of await dialog(page).locator("details").all()) {
+    if (await group.getAttribute("open") === null) {
+      await group.locator("summary").click();
+    }
+  }
+}
+
+// Opens the form of a published resource with all its fields.
+export async function editResource(page, id) {
+  await visit(page, "Published");
+  await act(page, `Edit ${id}`);
+  await field(page, "Display name").waitFor();
+  await expandGroups(page);
+}
+
 // Opens the form of a card on the Settings page.
 export async function openSettings(page, title) {
   await visit(page, "Settings");

@@ -1,11 +1,15 @@
 // A site is run from its console alone, and still works so after a restore: SiteLossStories.
 import assert from "node:assert/strict";
-import { connectDirectory, fill, publishApplication, requireSecondFactor } from "./administration-steps.mjs";
+import { readFile } from "node:fs/promises";
+import {
+  connectDirectory, expandGroups, fill, openSettings, publishApplication, requireSecondFactor, runTest
+} from "./administration-steps.mjs";
 import { scheduleBackups } from "./backup-stories.mjs";
-import { newPage } from "./browser.mjs";
 import { act, confirm, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { resetSecondFactor } from "./help-desk-steps.mjs";
-import { awaitTerminal, enrollApp, enterCode, open, signIn, usher, withPage } from "./installed-site.mjs";
+import {
+  awaitTerminal, enrollApp, enterCode, labPage, open, openConsole, signIn, withPage
+} from "./installed-site.mjs";
 
 // Every account in the directory has this password.
 const [story, portal, password, ...rest] = process.argv.slice(2);
@@ -13,17 +17,27 @@ const BASE = "dc=corp,dc=example";
 
 const tile = (page, name) => page.getByRole("link", { name, exact: true });
 
-async function openConsole(page) {
-  await page.goto(JSON.parse((await usher("console", `--url=${portal}`, "--output=json")).stdout).link);
+async function connectMailServer(page, server, ca) {
+  await openSettings(page, "Email notifications");
+  await fill(page, {
+    "SMTP server": server, "Sender": "usher@example.org", "Recipients": "admins@example.org", "User name": "usher",
+    "Password": "wrong"
+  });
+  await expandGroups(page);
+  await fill(page, { "CA certificates": await readFile(ca, "utf8") });
+  assert.match(await runTest(page), /Authenticate[^]+the server refused the account/);
+  await fill(page, { Password: password });
+  await confirm(page, "Save");
 }
 
 async function prepare(page) {
-  const [servers, ca] = rest;
-  await openConsole(page);
+  const [servers, ca, mailServer, mailCa] = rest;
+  await openConsole(page, portal);
   await page.getByRole("img", { name: /^CPU: .+ Memory: peak \d+ %/ }).locator("canvas").waitFor();
   await fitsEverywhere(page, "installed-overview");
   const directory = { servers, ca, base: BASE, account: `uid=usher,${BASE}`, password, user: "carol" };
   assert.ok((await connectDirectory(page, directory)).includes("accounting"));
+  await connectMailServer(page, mailServer, mailCa);
   await requireSecondFactor(page);
   await publishApplication(page, { id: "ledger", name: "Ledger", commandLine: "xterm", group: "accounting" });
   await visit(page, "Roles");
@@ -34,8 +48,7 @@ async function prepare(page) {
 
 // Prints the secret on Carol's new phone.
 async function replaceLostPhone(hanna, browser) {
-  const carol = await newPage(browser, { ignoreHTTPSErrors: true });
-  carol.setDefaultTimeout(120_000);
+  const carol = await labPage(browser);
   await signIn(carol, portal, "carol", password);
   await enrollApp(carol);
   await tile(carol, "Ledger").waitFor();
@@ -58,7 +71,7 @@ async function replaceLostPhone(hanna, browser) {
 
 async function backUpEveryBroker(page) {
   const [passphrase] = rest;
-  await openConsole(page);
+  await openConsole(page, portal);
   await scheduleBackups(page, passphrase);
   for (const broker of ["m1", "m2", "m3"]) {
     await row(page, broker).getByText("Verified", { exact: true }).waitFor();

@@ -16,11 +16,17 @@ export async function onHost(line, ...words) {
 // The same in a user's session, once that has a panel or task bar.
 export const inSession = (user, line) => onHost('bash -e in-session "$@"', user, line);
 
+// A page with cookies of its own.
+export async function labPage(browser, options = {}) {
+  const page = await newPage(browser, { ignoreHTTPSErrors: true, ...options });
+  page.setDefaultTimeout(120_000);
+  return page;
+}
+
 // Runs a story with a page and its browser. After a failure it keeps the page's text and picture.
 export function withPage(story, options = {}) {
   return withBrowser(async (browser) => {
-    const page = await newPage(browser, { ignoreHTTPSErrors: true, ...options });
-    page.setDefaultTimeout(120_000);
+    const page = await labPage(browser, options);
     try {
       await story(page, browser);
     } catch (error) {
@@ -40,6 +46,11 @@ export async function signIn(page, portal, user, password) {
   await page.getByLabel("User name").fill(user);
   await page.getByLabel("Password", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Sign in" }).click();
+}
+
+// Signs in to the console as the administrator.
+export async function openConsole(page, portal) {
+  await page.goto(JSON.parse((await usher("console", `--url=${portal}`, "--output=json")).stdout).link);
 }
 
 // Enrolls an authenticator app after the password, and returns its secret.

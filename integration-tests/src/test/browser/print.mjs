@@ -1,8 +1,10 @@
 // A user uploads a file into a published editor, types composed text, prints, and downloads: PrintStories.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { editResource, field } from "./administration-steps.mjs";
+import { confirm } from "./console-steps.mjs";
 import { compose } from "./input-method.mjs";
-import { awaitScreen, inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { awaitScreen, inSession, labPage, onHost, open, openConsole, signIn, withPage } from "./installed-site.mjs";
 
 const [portal, user, password, otherUser] = process.argv.slice(2);
 const PRINTOUTS = "Usher\\ printouts";
@@ -82,8 +84,15 @@ async function printWhileAway(page) {
   await button(page.locator(".message", { hasText: "second.pdf" }), "Cancel").click();
 }
 
+async function blockDownloads(admin) {
+  await openConsole(admin, portal);
+  await editResource(admin, "editor");
+  await field(admin, "Downloading files").check();
+  await confirm(admin, "Save");
+  await admin.close();
+}
+
 async function printWhileBlocked(page) {
-  await usher("resource", "update", "editor", "--block-transfer", "files-from-host");
   const answered = page.waitForEvent("websocket")
     .then((socket) => socket.waitForEvent("framesent", ({ payload }) => payload.includes("acknowledge")));
   await page.reload();
@@ -94,7 +103,7 @@ async function printWhileBlocked(page) {
   await upload(page, "allowed.txt", "x".repeat(100_000));
 }
 
-await withPage(async (page) => {
+await withPage(async (page, browser) => {
   await signIn(page, portal, user, password);
   await open(page, "Mousepad");
   await button(page, "Download a file").waitFor();
@@ -102,6 +111,7 @@ await withPage(async (page) => {
     await step(page);
     await until(`test -z "$(ls -A ${PRINTOUTS})"`);
   }
+  await blockDownloads(await labPage(browser));
   await printWhileBlocked(page);
   assert.deepEqual(page.faults, []);
 }, { viewport: { width: 1100, height: 700 } });

@@ -143,9 +143,9 @@ class AvailabilityStories {
         others.forEach(machine -> machine.type("systemctl stop usher-gateway"));
         holder.type("systemctl restart usher-gateway");
         RunningScript haproxy = startHaproxy(plain);
+        machines.holder();
         LabUser user = addAgentlessHost(plain);
         TrustingBrowser browser = new TrustingBrowser(site, plain.address());
-        machines.holder();
         browser.open(SHARED_PORTAL, user, "plain");
         openEditor(browser, "https://desktops.example.net/");
         others.forEach(machine -> machine.type("systemctl start --no-block usher-gateway"));
@@ -227,11 +227,12 @@ class AvailabilityStories {
     private LabUser addAgentlessHost(LabServer host) throws IOException {
         LabUser user = site.newUser();
         String home = "/home/" + user.name();
-        host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl restart xrdp");
+        host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl stop xrdp");
         Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
         documents.add(host.file(home + "/notes.txt"));
         site.usher("pool create plain");
-        site.usher("host add " + host.address() + " --id plain --pool plain --agentless");
+        site.runInBrowser("host-administration.mjs", "addToTheWrongPoolAndMove", SHARED_PORTAL, host.address());
+        host.type("systemctl start xrdp");
         site.usher("resource create plain --pool plain");
         site.afterStory(() -> site.usher("resource delete plain --yes"));
         await().atMost(LIMIT)

@@ -13,22 +13,32 @@ final class ConsoleAdministration implements AutoCloseable {
     private final InstalledSite site;
     private final LabUser carol;
     private final Slapd directory;
+    private final MailServer mail;
     private String authenticatorSecret = "";
 
     ConsoleAdministration(InstalledSite site, Path folder) throws IOException, GeneralSecurityException {
         this.site = site;
         carol = site.newUser("carol");
+        mail = MailServer.start(site.host(), carol.password());
         directory =
                 Slapd.start(folder, carol.password(), WORKSTATION, site.lab().intoClientNetwork());
     }
 
-    /** Connects the directory, requires a second factor, and publishes an application to Carol's group. */
+    /** Connects directory and mail server, requires a second factor, and publishes an application to Carol's group. */
     void prepareTheSite() throws IOException {
         play(
                 "prepare",
                 site.portal(0),
                 "ldap://" + WORKSTATION + ":" + directory.port(),
-                directory.authority().toString());
+                directory.authority().toString(),
+                mail.address(),
+                mail.certificate().toString());
+        mail.awaitSubject("[Usher] Test: ");
+    }
+
+    /** A broker sends it after a minute without a primary. */
+    void awaitAlertFrom(LabServer broker) {
+        mail.awaitSubject("[Usher] broker " + broker.name() + " of site bremen has had no primary");
     }
 
     /** Carol and the help desk use another portal than the administrator. */

@@ -7,6 +7,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite(failIfNoTests = false)
 @SelectClasses({
     AvailabilityStories.class,
+    ConsoleStories.class,
     FirstLogonStories.class,
     MachineChangeStories.class,
     PackageStories.class,
