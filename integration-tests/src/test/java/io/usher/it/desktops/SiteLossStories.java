@@ -77,7 +77,8 @@ class SiteLossStories {
                 .pollInterval(Duration.ofSeconds(2))
                 .until(() -> site.brokers().stream()
                         .map(broker -> site.usher("host history h1 --server " + broker.address() + ":7400"))
-                        .anyMatch(table -> table.lines().filter(row -> row.contains("%")).count() > 1));
+                        .anyMatch(table ->
+                                table.lines().filter(row -> row.contains("%")).count() > 1));
     }
 
     private static void savesABackupAsRoot(LabServer broker) {

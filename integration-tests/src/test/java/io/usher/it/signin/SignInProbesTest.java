@@ -74,8 +74,7 @@ class SignInProbesTest {
     }
 
     private static String failure(ProbeSteps.Result result) {
-        List<Step> failed =
-                result.steps().stream().filter(Step::isFailed).toList();
+        List<Step> failed = result.steps().stream().filter(Step::isFailed).toList();
         assertThat(failed).hasSize(1);
         return failed.get(0).title() + ": " + failed.get(0).detail();
     }

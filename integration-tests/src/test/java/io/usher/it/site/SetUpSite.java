@@ -73,13 +73,15 @@ final class SetUpSite implements AutoCloseable {
         // address would connect without the login's certificate.
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(refreshLogin())
-                        .contains(machine("m2").address() + ":7400", machine("m3").address() + ":7400"));
+                        .contains(
+                                machine("m2").address() + ":7400", machine("m3").address() + ":7400"));
     }
 
     /** Returns the login's brokers. It asks for new ones once a minute, and this spares the wait. */
     private String refreshLogin() throws IOException, InterruptedException {
         try (Stream<Path> files = Files.walk(machine("home").root())) {
-            Path servers = files.filter(file -> file.endsWith("servers")).findAny().orElseThrow();
+            Path servers =
+                    files.filter(file -> file.endsWith("servers")).findAny().orElseThrow();
             Files.setLastModifiedTime(servers, FileTime.fromMillis(0));
             usher("broker list");
             return Files.readString(servers);

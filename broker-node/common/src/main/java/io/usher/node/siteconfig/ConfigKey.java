@@ -64,7 +64,8 @@ public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List
      *     They are part of the seal, so the list cannot change after a release, except by new keys.
      */
     public ConfigKey<T> secret(ConfigKey<?>... boundTo) {
-        return new ConfigKey<>(option, field, true, Stream.of(boundTo).map(ConfigKey::name).toList());
+        return new ConfigKey<>(
+                option, field, true, Stream.of(boundTo).map(ConfigKey::name).toList());
     }
 
     /** The same key for the content of a text file. */

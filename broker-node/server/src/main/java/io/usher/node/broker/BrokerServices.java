@@ -255,16 +255,19 @@ final class BrokerServices {
         MembershipService members = new MembershipService(
                 site(), parts.replication(), parts.channels(), primary.joiningBrokers(), parts.belonging()::met);
         List<BindableService> services = new ArrayList<>(primary.forPeers());
-        services.addAll(List.of(cluster, primary.gatewayTests(),
-                        members,
-                        backups.forPeers(calls),
-                        succession.probes(),
-                        new AccessRecordService(parts.record()),
-                        new QuestionService(agents),
-                        rotation.forPeers(),
-                        new FactorKeyService(factorKeys, threads.disk()),
-                        new AuthorityService(tlsDirectory(), threads.disk())));
-        open.add(PeerServer.start(settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));
+        services.addAll(List.of(
+                cluster,
+                primary.gatewayTests(),
+                members,
+                backups.forPeers(calls),
+                succession.probes(),
+                new AccessRecordService(parts.record()),
+                new QuestionService(agents),
+                rotation.forPeers(),
+                new FactorKeyService(factorKeys, threads.disk()),
+                new AuthorityService(tlsDirectory(), threads.disk())));
+        open.add(PeerServer.start(
+                settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));
     }
 
     private PeerStatuses others() {

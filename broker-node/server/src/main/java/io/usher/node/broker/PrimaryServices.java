@@ -37,7 +37,11 @@ final class PrimaryServices {
     private final GatewayTestRelay gatewayTests;
 
     PrimaryServices(
-            Calls calls, BrokerServices.Foundation parts, WatchStreams watches, PeerStatuses others, StaffAccounts staff) {
+            Calls calls,
+            BrokerServices.Foundation parts,
+            WatchStreams watches,
+            PeerStatuses others,
+            StaffAccounts staff) {
         this.calls = calls;
         this.watches = watches;
         this.others = others;

@@ -68,7 +68,8 @@ class GatewayConfigGrpcTest {
             request.setEtag(refused.getEtag());
         }
         SyncGatewayConfigResponse granted = sync("gw1", Role.PORTAL);
-        assertThat(new ConfigValues(ConfigTexts.fromProto(granted.getSections(0).getValuesList()))).isEqualTo(VALUES);
+        assertThat(new ConfigValues(ConfigTexts.fromProto(granted.getSections(0).getValuesList())))
+                .isEqualTo(VALUES);
         request.setEtag(granted.getEtag());
         assertThat(sync("gw1", Role.PORTAL).getSectionsList()).isEmpty();
     }

@@ -96,7 +96,10 @@ final class SectionTests implements AutoCloseable {
     private static SiteConfigTestResult toProto(ProbeSteps.Result result) {
         var message = SiteConfigTestResult.newBuilder().setUser(result.user()).addAllGroups(result.groups());
         for (ProbeSteps.Step step : result.steps()) {
-            message.addStepsBuilder().setTitle(step.title()).setFailed(step.isFailed()).setDetail(step.detail());
+            message.addStepsBuilder()
+                    .setTitle(step.title())
+                    .setFailed(step.isFailed())
+                    .setDetail(step.detail());
         }
         return message.build();
     }
