@@ -15,6 +15,7 @@ import io.usher.node.gateway.process.GatewayProcess;
 import io.usher.node.gateway.site.BypassWarning;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
+import io.usher.node.wire.ConfigTexts;
 import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.TestSiteConfigRequest;
@@ -158,7 +159,7 @@ class FollowedSettingsTest {
                     .with(DirectorySection.PASSWORD, "secret");
             TestSiteConfigRequest request = TestSiteConfigRequest.newBuilder()
                     .setSection("sign-in.directory")
-                    .addAllChanges(changes.toProto())
+                    .addAllChanges(ConfigTexts.toProto(changes.texts()))
                     .build();
 
             var response =
