@@ -64,7 +64,6 @@ import io.usher.node.wire.VirtualIps;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,17 +128,18 @@ final class BrokerServices {
     private void serve(Calls calls, Tickets tickets, WatchStreams watches) throws IOException {
         AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
         AgentGrpc agents = agents(calls, notices);
-        PeerStatuses others = others();
-        ClusterGrpc cluster = cluster(calls, others).reporting(sections);
+        ClusterGrpc cluster = cluster(calls, others()).reporting(sections);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
         ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
-        var primary = new PrimaryServices(calls, parts, watches, others, new StaffAccounts(settings.administrators()));
-        primary.begin(threads);
+        PrimaryServices primary = primaryServices(calls, watches);
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
         var door = new AuthorizationWiring(settings, parts.replication(), threads, open).begin(calls, rotation);
-        List<BindableService> own = new ArrayList<>(primary.forClients());
-        own.addAll(List.of(
+        PrimaryServices.Services forwarded = primary.forClients();
+        List<BindableService> own = List.of(
+                forwarded.brokers(),
+                forwarded.site(),
+                forwarded.attempts(),
                 new SessionGrpc(calls, tickets, watches),
                 new QueueGrpc(calls, waiting),
                 open.add(new WhatIfGrpc(calls)),
@@ -158,12 +158,19 @@ final class BrokerServices {
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
                 new ApplicationGrpc(calls, allAgents(calls, notices)),
-                agents));
+                agents);
         var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = listen(services, agents, watches, waiting);
         tick(watches, waiting, gate, services.health());
         monitor(services, server, calls.clocks());
+    }
+
+    private PrimaryServices primaryServices(Calls calls, WatchStreams watches) {
+        StaffAccounts staff = new StaffAccounts(settings.administrators());
+        PrimaryServices primary = new PrimaryServices(calls, parts, watches, others(), staff);
+        primary.begin(threads);
+        return primary;
     }
 
     private ApiServer listen(SiteServices services, AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting)
@@ -254,8 +261,11 @@ final class BrokerServices {
             throws IOException {
         MembershipService members = new MembershipService(
                 site(), parts.replication(), parts.channels(), primary.joiningBrokers(), parts.belonging()::met);
-        List<BindableService> services = new ArrayList<>(primary.forPeers());
-        services.addAll(List.of(
+        PrimaryServices.Services local = primary.forPeers();
+        List<BindableService> services = List.of(
+                local.brokers(),
+                local.site(),
+                local.attempts(),
                 cluster,
                 primary.gatewayTests(),
                 members,
@@ -265,7 +275,7 @@ final class BrokerServices {
                 new QuestionService(agents),
                 rotation.forPeers(),
                 new FactorKeyService(factorKeys, threads.disk()),
-                new AuthorityService(tlsDirectory(), threads.disk())));
+                new AuthorityService(tlsDirectory(), threads.disk()));
         open.add(PeerServer.start(
                 settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));
     }

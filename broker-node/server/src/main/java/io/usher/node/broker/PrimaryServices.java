@@ -1,6 +1,5 @@
 package io.usher.node.broker;
 
-import io.grpc.BindableService;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
@@ -19,7 +18,6 @@ import io.usher.node.peer.PeerStatuses;
 import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.telemetry.BuildVersion;
-import java.util.List;
 
 /** Builds the services that only the primary can serve. A secondary forwards their calls. */
 final class PrimaryServices {
@@ -35,6 +33,8 @@ final class PrimaryServices {
     private final SignInAttempts attempts;
     private final SupportedLevels levels;
     private final GatewayTestRelay gatewayTests;
+
+    record Services(BrokerGrpc brokers, SiteGrpc site, SignInAttemptGrpc attempts) {}
 
     PrimaryServices(
             Calls calls,
@@ -59,17 +59,17 @@ final class PrimaryServices {
         threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
     }
 
-    List<BindableService> forClients() {
+    Services forClients() {
         return services(forwarding);
     }
 
     /** A call from another broker is not forwarded again. */
-    List<BindableService> forPeers() {
+    Services forPeers() {
         return services(PrimaryCalls.hereOnly(control));
     }
 
-    private List<BindableService> services(PrimaryCalls primary) {
-        return List.of(
+    private Services services(PrimaryCalls primary) {
+        return new Services(
                 new BrokerGrpc(calls, watches, primary, admissions, others),
                 new SiteGrpc(calls, new SiteUpgrade(primary, levels)),
                 new SignInAttemptGrpc(calls, primary, attempts, staff));
