@@ -51,6 +51,12 @@ const steps = {
       page.connections, { polling: 100 });
     await rememberConnection(page);
   },
+  // One step, so that no tab waits for another before it types.
+  async resizeAndType(page, text) {
+    await page.setViewportSize({ width: 1000, height: 600 });
+    await steps.awaitReconnect(page);
+    await steps.typeAndSave(page, text);
+  },
   async assertSameConnection(page) {
     assert.equal(await page.evaluate("connections"), page.connections);
     assert.ok(await page.locator("#curtain").isHidden());

@@ -148,8 +148,9 @@ class AvailabilityStories {
         TrustingBrowser browser = new TrustingBrowser(site, plain.address());
         browser.open(SHARED_PORTAL, user, "plain");
         openEditor(browser, "https://desktops.example.net/");
-        others.forEach(machine -> machine.type("systemctl start --no-block usher-gateway"));
         await().atMost(LIMIT).until(() -> Files.exists(plain.file("/home/" + user.name() + "/ready")));
+        typeAfterASlowLogon(browser, plain);
+        others.forEach(machine -> machine.type("systemctl start --no-block usher-gateway"));
         machines.awaitHealthy();
 
         others.forEach(machine -> machine.type("systemctl stop usher-broker"));
@@ -167,6 +168,14 @@ class AvailabilityStories {
         browser.run("awaitReconnect");
         typeAndSave(browser, "unplugged");
         machines.plugIn(holder);
+    }
+
+    /** A tab has no old picture to keep after a resize, or when its host was lost in between. */
+    private void typeAfterASlowLogon(TrustingBrowser browser, LabServer host) throws IOException {
+        host.type("echo 'auth optional pam_exec.so /bin/sleep 1' >>/etc/pam.d/common-auth");
+        browser.run("resizeAndType", "resized");
+        awaitSaved("resized");
+        host.type("sed -i /sleep/d /etc/pam.d/common-auth");
     }
 
     private void openEditor(TrustingBrowser browser, String portal) throws IOException {
@@ -188,6 +197,10 @@ class AvailabilityStories {
 
     private void typeAndSave(TrustingBrowser browser, String word) throws IOException {
         browser.run("typeAndSave", word);
+        awaitSaved(word);
+    }
+
+    private void awaitSaved(String word) {
         typed.append(word);
         for (Path document : documents) {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(document).hasContent(typed.toString()));

@@ -160,7 +160,8 @@ async function connect(seat, logon, watch, idle) {
   const isShown = () => picture !== undefined && !connection.signal.aborted;
   const changed = settingsChanged(used, { launch }, isShown);
   const switched = new Promise((resolve) => connection.signal.addEventListener("abort", () => resolve("switched")));
-  const onDesktop = ({ canvas, painted, isAgentless }) => {
+  const onDesktop = (host) => {
+    const { canvas, isAgentless } = host;
     picture = canvas;
     if (!isReturn) {
       explainBlackPicture(canvas, connection.signal);
@@ -170,7 +171,7 @@ async function connect(seat, logon, watch, idle) {
       connection.abort();
       opening = Opening.ofLink(link);
     };
-    awaitReplacement(painted).then(() => isShown() && reveal());
+    awaitReplacement(host).then(() => isShown() && reveal());
     offerLogOff({ session: seat.session, isAgentless }, connection.signal, screen.focusScreen);
     showQuality(connection.signal);
     setTimeout(onChange, LOGON);

@@ -4,6 +4,8 @@ import { required } from "./elements.js";
 
 // A desktop may really be black, as behind a screen saver that waits for a key.
 const MAX_BLACK = 3_000;
+// Windows starts the clipboard only after a legal notice has been answered.
+const MAX_LOGON = 5_000;
 // How long a user may go on typing before looking up.
 const TYPING = 5_000;
 
@@ -13,6 +15,7 @@ still.style.cssText = "width: 100%; height: 100%; object-fit: contain; object-po
 required("still").attachShadow({ mode: "closed" }).append(still);
 
 let interrupted = -Infinity;
+let hadClipboard = false;
 
 // Tab and Enter, meant for the desktop, would follow the link that leaves the page.
 addEventListener("keydown", (event) => {
@@ -35,13 +38,17 @@ export function keepPicture(canvas) {
 }
 
 /**
- * Resolves when a new connection should be shown: at once, unless a picture is kept.
- * @param {Promise<void>} painted
+ * Resolves when a new connection should be shown.
+ * @param {{ painted: Promise<void>, clipboardReady: Promise<void>, isAgentless?: boolean }} connection
  */
-export async function awaitReplacement(painted) {
-  if (!required("still").hidden) {
-    await Promise.race([painted, pause(MAX_BLACK)]);
-  }
+export async function awaitReplacement({ painted, clipboardReady, isAgentless }) {
+  // xrdp discards keys until the session is attached. On an agentless host, only its clipboard shows that.
+  const needsClipboard = isAgentless && hadClipboard;
+  clipboardReady.then(() => hadClipboard = true);
+  await Promise.all([
+    needsClipboard && Promise.race([clipboardReady, pause(MAX_LOGON)]),
+    required("still").hidden || Promise.race([painted, pause(MAX_BLACK)])
+  ]);
 }
 
 export function dropPicture() {
