@@ -30,7 +30,7 @@ final class ApiPage {
 
     private static final String INTRODUCTION = """
             Every service, [message](#messages) and [enum](#enums) of the gRPC package `usher.v1`. To call it, see
-            [Write a client](../clients.md) or [JSON over HTTP](../json.md). For failed calls, see the
+            [Write a client](../clients.md). For failed calls, see the
             [error reference](errors.md).
 
             A caller needs one of the listed [roles](../roles.md). Clients are also restricted to their own user, and

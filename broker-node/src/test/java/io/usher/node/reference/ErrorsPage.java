@@ -30,7 +30,7 @@ final class ErrorsPage {
     private static final String API = """
             A broker's error message ends with the reason in brackets, such as `[NO_SEAT]`. Programs find it in the
             detail `google.rpc.ErrorInfo`, with the domain `usher`. The HTTP status is that of
-            [JSON over HTTP](../json.md). For what to retry, see [Write a client](../clients.md); for `usher`, see its
+            [JSON over HTTP](../clients.md#json-over-http). See [what to retry](../clients.md#retries), and `usher`'s
             [exit codes](commands.md#exit-codes).
             """;
 
