@@ -10,6 +10,7 @@ import io.usher.core.command.SetLogTime;
 import io.usher.core.decide.ActionSettlement;
 import io.usher.core.decide.Deciders;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.AuditWriter;
@@ -95,7 +96,7 @@ public final class Broker {
         boolean wasSet = view().security().latestAudit().filter(isOfEntry).isPresent()
                 && view().security().audit().stream()
                         .filter(isOfEntry)
-                        .anyMatch(entry -> entry.command().equals(SetLogTime.class.getSimpleName()));
+                        .anyMatch(entry -> entry.command().equals(StoredNames.of(SetLogTime.class)));
         return wasSet ? proposed.at(view().now()) : proposed.notBefore(view().now());
     }
 

@@ -177,10 +177,10 @@ public final class PolicyReplay {
         Optional<AssignSession> asked = command instanceof AssignSession assign
                 ? Optional.of(assign)
                 : asked(outcome.events()).or(() -> asked(other.events()));
-        return asked.map(wish -> new Comparison(
+        return asked.map(request -> new Comparison(
                 outcome.position(),
-                wish.user(),
-                wish.resource(),
+                request.user(),
+                request.resource(),
                 result(outcome.reply(), outcome.events()),
                 result(other.reply(), other.events())));
     }
@@ -188,7 +188,7 @@ public final class PolicyReplay {
     private static Optional<AssignSession> asked(List<Event> events) {
         return events.stream()
                 .filter(event -> event instanceof QueueLeft)
-                .map(event -> AssignSession.of(((QueueLeft) event).entry().wish()))
+                .map(event -> AssignSession.of(((QueueLeft) event).entry().sessionRequest()))
                 .findFirst();
     }
 

@@ -5,18 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.Command;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionParts;
-import io.usher.core.state.StateImage;
+import io.usher.core.model.StoredNames;
 import java.io.IOException;
-import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -37,7 +30,7 @@ class FirstReleaseTest {
     @Test
     void whatWasAddedToARecordIsMarkedSoThatItCountsOnlyWhereItSaysSomething() throws IOException {
         SortedMap<String, String> now = new TreeMap<>();
-        reachable().forEach(type -> now.put(name(type), components(type)));
+        StoredTypes.all().forEach(type -> now.put(name(type), components(type)));
         SortedMap<String, String> then = firstRelease();
 
         assertThat(now).containsAllEntriesOf(then);
@@ -74,12 +67,8 @@ class FirstReleaseTest {
     }
 
     private static boolean holdsWhatWasAdded(Class<?> type) {
-        Set<Class<?>> found = new HashSet<>();
-        collect(type, found);
-        return found.stream()
-                .map(FirstReleaseTest::inDigests)
-                .filter(Class::isRecord)
-                .flatMap(record -> Arrays.stream(record.getRecordComponents()))
+        return StoredTypes.reachableFrom(type)
+                .flatMap(StoredTypes::components)
                 .anyMatch(component -> component.isAnnotationPresent(AddedLater.class));
     }
 
@@ -92,42 +81,15 @@ class FirstReleaseTest {
         }
     }
 
-    private static List<Class<?>> reachable() {
-        Set<Class<?>> found = new HashSet<>();
-        collect(StateImage.class, found);
-        collect(Command.class, found);
-        return found.stream().filter(type -> inDigests(type).isRecord()).toList();
-    }
-
-    private static void collect(Type type, Set<Class<?>> found) {
-        if (type instanceof ParameterizedType generic) {
-            Stream.of(generic.getActualTypeArguments()).forEach(argument -> collect(argument, found));
-        } else if (type instanceof GenericArrayType array) {
-            collect(array.getGenericComponentType(), found);
-        } else if (type instanceof Class<?> plain && plain.getName().startsWith("io.usher") && found.add(plain)) {
-            if (inDigests(plain).isRecord()) {
-                Stream.of(inDigests(plain).getRecordComponents())
-                        .forEach(part -> collect(part.getGenericType(), found));
-            }
-            if (plain.isSealed()) {
-                Stream.of(plain.getPermittedSubclasses()).forEach(kind -> collect(kind, found));
-            }
-        }
-    }
-
-    /** The record that digests of a type are made of. */
-    private static Class<?> inDigests(Class<?> type) {
-        return type == Session.class ? SessionParts.class : type;
-    }
-
     private static String name(Class<?> type) {
-        return type.getName().replaceFirst("^.*\\.", "");
+        Class<?> outer = type.getEnclosingClass();
+        return (outer == null ? "" : name(outer) + "$") + StoredNames.of(type);
     }
 
     private static String components(Class<?> type) {
-        return Arrays.stream(inDigests(type).getRecordComponents())
+        return StoredTypes.components(type)
                 .filter(component -> !component.isAnnotationPresent(AddedLater.class))
-                .map(RecordComponent::getName)
+                .map(StoredNames::of)
                 .collect(Collectors.joining(" "));
     }
 }

@@ -8,7 +8,7 @@ import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.ReturnTarget;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -91,8 +91,8 @@ public record AssignSession(
     }
 
     /** The request of a waiting user, to be decided again. Its transfers were checked when it began to wait. */
-    public static AssignSession of(Wish wish) {
-        return new AssignSession(wish.user(), wish.resource(), wish.client(), wish.groups()).blockingAll();
+    public static AssignSession of(SessionRequest request) {
+        return new AssignSession(request.user(), request.resource(), request.client(), request.groups()).blockingAll();
     }
 
     /** The same request with another spelling of the user's name. */
@@ -139,8 +139,8 @@ public record AssignSession(
     }
 
     /** The request without the time that it may wait. */
-    public Wish wish() {
-        return new Wish(user, resource, client, groups);
+    public SessionRequest sessionRequest() {
+        return new SessionRequest(user, resource, client, groups);
     }
 
     /**

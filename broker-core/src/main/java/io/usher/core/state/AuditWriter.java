@@ -14,6 +14,7 @@ import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.HostChange;
 import io.usher.core.event.RotationChanged;
 import io.usher.core.event.SignInUnlocked;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.FeatureLevel;
@@ -91,7 +92,7 @@ public final class AuditWriter {
                 context.position(),
                 context.now(),
                 context.origin(),
-                command.getClass().getSimpleName(),
+                StoredNames.of(command.getClass()),
                 writer.changes,
                 writer.hasMore,
                 Reversal.needsFormer(command) ? writer.former : Optional.empty(),

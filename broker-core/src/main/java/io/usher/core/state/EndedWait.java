@@ -2,8 +2,9 @@ package io.usher.core.state;
 
 import io.usher.core.command.Reply;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.StoredName;
 import io.usher.core.model.session.QueueEntryId;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 
 /**
  * The result of a place in the queue, kept so that a client that lost its broker can get it from another one.
@@ -11,4 +12,5 @@ import io.usher.core.model.session.Wish;
  * @param ended log time
  * @param outcome the assignment, or why there is none
  */
-public record EndedWait(QueueEntryId entry, Wish wish, LogTime ended, Reply outcome) {}
+public record EndedWait(
+        QueueEntryId entry, @StoredName("wish") SessionRequest sessionRequest, LogTime ended, Reply outcome) {}

@@ -381,7 +381,7 @@ final class EventApplier implements EventHandler {
     public void handle(QueueLeft event) {
         QueueEntry entry = event.entry();
         state.waiting.end(
-                new EndedWait(entry.id(), entry.wish(), event.time(), event.outcome()),
+                new EndedWait(entry.id(), entry.sessionRequest(), event.time(), event.outcome()),
                 state.poolsOf(entry.resource()));
     }
 

@@ -2,6 +2,7 @@ package io.usher.core.state;
 
 import io.usher.core.command.UpdateSite;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.StoredNames;
 import io.usher.core.state.encoding.RecordText;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ public record PreviousLeases(Duration lostAfter) {
     public static PreviousLeases of(BrokerView view, LogTime now) {
         // The former Site record cannot be used: it is not kept if the site has many networks.
         Duration longest = view.security().audit().stream()
-                .filter(entry -> entry.command().equals(UpdateSite.class.getSimpleName()))
+                .filter(entry -> entry.command().equals(StoredNames.of(UpdateSite.class)))
                 .flatMap(entry -> entry.changes().stream()
                         .filter(change -> change.field().equals(LOST_AFTER))
                         .map(change -> RecordText.duration(change.before()))

@@ -21,6 +21,7 @@ import io.usher.core.command.UpdateResource;
 import io.usher.core.command.UpdateSchedule;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
@@ -56,11 +57,11 @@ public record Reversal(Command command) {
     private record Making(String command, Function<String, Command> removal) {}
 
     private static final List<Making> MAKING = List.of(
-            new Making(CreatePool.class.getSimpleName(), id -> new DeletePool(new PoolId(id))),
-            new Making(CreateResource.class.getSimpleName(), id -> new DeleteResource(new ResourceId(id))),
-            new Making(CreateFolder.class.getSimpleName(), id -> new DeleteFolder(new FolderId(id))),
-            new Making(CreateSchedule.class.getSimpleName(), id -> new DeleteSchedule(new ScheduleId(id))),
-            new Making(CreateBinding.class.getSimpleName(), id -> new DeleteBinding(new HostId(id))));
+            new Making(StoredNames.of(CreatePool.class), id -> new DeletePool(new PoolId(id))),
+            new Making(StoredNames.of(CreateResource.class), id -> new DeleteResource(new ResourceId(id))),
+            new Making(StoredNames.of(CreateFolder.class), id -> new DeleteFolder(new FolderId(id))),
+            new Making(StoredNames.of(CreateSchedule.class), id -> new DeleteSchedule(new ScheduleId(id))),
+            new Making(StoredNames.of(CreateBinding.class), id -> new DeleteBinding(new HostId(id))));
 
     /** Whether the former value must be known to revert such a command. */
     public static boolean needsFormer(Command command) {
@@ -104,12 +105,12 @@ public record Reversal(Command command) {
     /** A created object is removed again, and a granted role is revoked. */
     private static Optional<Command> without(AuditEntry entry) {
         String command = entry.command();
-        if (command.equals(GrantRole.class.getSimpleName())) {
+        if (command.equals(StoredNames.of(GrantRole.class))) {
             return Optional.of(new RevokeRole(
                     new IdentityPattern(id(entry)),
                     Role.valueOf(entry.changes().get(0).after())));
         }
-        if (command.equals(RevokeRole.class.getSimpleName())) {
+        if (command.equals(StoredNames.of(RevokeRole.class))) {
             return Optional.of(new GrantRole(
                     new IdentityPattern(id(entry)),
                     Role.valueOf(entry.changes().get(0).before())));

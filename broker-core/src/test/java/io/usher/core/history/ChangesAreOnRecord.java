@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.Answer;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.Limits;
 import io.usher.core.state.SecurityImage;
@@ -32,7 +33,7 @@ final class ChangesAreOnRecord implements Invariant {
         assertThat(after).hasSize(before.size() + 1);
         AuditEntry entry = after.get(before.size());
         assertThat(entry.position()).isEqualTo(t.step().position());
-        assertThat(entry.command()).isEqualTo(t.step().command().getClass().getSimpleName());
+        assertThat(entry.command()).isEqualTo(StoredNames.of(t.step().command().getClass()));
         assertThat(entry.changes()).hasSizeLessThanOrEqualTo(Limits.AUDIT_CHANGES);
         assertThat(SecurityImage.firstBroken(after.subList(Math.max(0, before.size() - 1), after.size())))
                 .isEmpty();
@@ -46,7 +47,7 @@ final class ChangesAreOnRecord implements Invariant {
         for (AuditEntry entry : entries) {
             int part = entry.position().ordinal() / LogPosition.MAX_COMMANDS;
             assertThat(entry.command())
-                    .isEqualTo(together.changes().get(part - 1).getClass().getSimpleName());
+                    .isEqualTo(StoredNames.of(together.changes().get(part - 1).getClass()));
         }
     }
 }

@@ -80,8 +80,8 @@ final class NaiveQueue {
     static Optional<QueueEntry> returning(StateImage image, PoolId pool, LogTime now) {
         for (QueueEntry entry : of(image, pool)) {
             Optional<Session> own = ownSession(image, entry, now);
-            Optional<Session> usable =
-                    own.or(() -> NaiveLaunches.fallback(image, AssignSession.of(entry.wish()), resource(image, entry)));
+            Optional<Session> usable = own.or(() ->
+                    NaiveLaunches.fallback(image, AssignSession.of(entry.sessionRequest()), resource(image, entry)));
             if (usable.isPresent() && usable.get().seat().pool().equals(pool)) {
                 boolean isArriving = !usable.get().grant().redeemed()
                         && usable.get().grant().expires().compareTo(now) >= 0;
@@ -99,7 +99,7 @@ final class NaiveQueue {
 
     /** Such a one waits for that host alone, open or not. */
     private static boolean hasOwnHost(StateImage image, QueueEntry entry) {
-        AssignSession again = AssignSession.of(entry.wish());
+        AssignSession again = AssignSession.of(entry.sessionRequest());
         Resource wanted = resource(image, entry);
         return Recount.decidesAnew(image)
                 && !NaiveBindings.isNameless(image, again, wanted)
@@ -107,7 +107,7 @@ final class NaiveQueue {
     }
 
     private static boolean isOwnHostFree(StateImage image, QueueEntry entry, PoolId pool) {
-        AssignSession again = AssignSession.of(entry.wish());
+        AssignSession again = AssignSession.of(entry.sessionRequest());
         Resource wanted = resource(image, entry);
         return !NaiveBindings.isNameless(image, again, wanted)
                 && !new NaiveLimits(image, entry.user(), wanted).userIsKeptFrom(pool)
@@ -121,7 +121,7 @@ final class NaiveQueue {
     /** The session that asking again would give; in a site of the first release nobody looks for it. */
     private static Optional<Session> ownSession(StateImage image, QueueEntry entry, LogTime now) {
         return image.site().filter(site -> site.featureLevel().value() > 1).isPresent()
-                ? NaiveAssignment.existing(image, AssignSession.of(entry.wish()), resource(image, entry), now)
+                ? NaiveAssignment.existing(image, AssignSession.of(entry.sessionRequest()), resource(image, entry), now)
                 : Optional.empty();
     }
 

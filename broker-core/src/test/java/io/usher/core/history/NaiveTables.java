@@ -321,7 +321,7 @@ final class NaiveTables extends NaiveSecurity {
     public void handle(Event.QueueLeft event) {
         QueueEntry entry = event.entry();
         queue.remove(entry.id());
-        endedWaits.add(new EndedWait(entry.id(), entry.wish(), event.time(), event.outcome()));
+        endedWaits.add(new EndedWait(entry.id(), entry.sessionRequest(), event.time(), event.outcome()));
         Duration kept = Duration.ofMinutes(15);
         endedWaits.removeIf(wait -> event.time().isAfter(wait.ended().plus(kept)));
     }

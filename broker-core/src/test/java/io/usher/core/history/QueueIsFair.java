@@ -13,7 +13,7 @@ import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.EndedWait;
 import io.usher.core.state.Limits;
 import io.usher.core.state.StateImage;
@@ -52,7 +52,8 @@ final class QueueIsFair implements Invariant {
             assertThat(entry.turn()).as("turn of %s", entry.id()).isEqualTo(NaiveQueue.turn(t, entry));
         }
         if (t.step().command() instanceof AssignSession command && !t.isRepeated()) {
-            t.events(QueueEntryChanged.class).forEach(changed -> checkWish(t, t.withGroups(command), changed.entry()));
+            t.events(QueueEntryChanged.class)
+                    .forEach(changed -> checkRequest(t, t.withGroups(command), changed.entry()));
         }
         for (QueueEntryChanged changed : t.events(QueueEntryChanged.class)) {
             assertThat(t.view().queueEntry(changed.entry().id())).contains(changed.entry());
@@ -96,13 +97,13 @@ final class QueueIsFair implements Invariant {
     }
 
     /** In a site of the first release a place was for the client that had asked first. */
-    private static void checkWish(Transition t, AssignSession command, QueueEntry entry) {
-        Optional<Wish> first = t.before().waiting().entries().stream()
+    private static void checkRequest(Transition t, AssignSession command, QueueEntry entry) {
+        Optional<SessionRequest> first = t.before().waiting().entries().stream()
                 .filter(place -> place.id().equals(entry.id()))
-                .map(QueueEntry::wish)
-                .filter(wish -> !Recount.decidesAnew(t.before()))
+                .map(QueueEntry::sessionRequest)
+                .filter(request -> !Recount.decidesAnew(t.before()))
                 .findFirst();
-        assertThat(entry.wish()).isEqualTo(first.orElse(command.wish()));
+        assertThat(entry.sessionRequest()).isEqualTo(first.orElse(command.sessionRequest()));
     }
 
     private static void checkPlaces(StateImage image) {

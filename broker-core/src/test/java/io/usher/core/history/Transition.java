@@ -76,7 +76,7 @@ record Transition(Step step, StateImage before, Outcome outcome, StateImage afte
         }
         if (step.command() instanceof AdmitNext) {
             return events(QueueLeft.class).stream()
-                    .map(left -> AssignSession.of(left.entry().wish()))
+                    .map(left -> AssignSession.of(left.entry().sessionRequest()))
                     .findFirst();
         }
         return step.command() instanceof AssignSession command ? Optional.of(withGroups(command)) : Optional.empty();

@@ -13,9 +13,9 @@ import io.usher.core.model.pool.SeatCost;
 import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.LimitFinding;
 import io.usher.core.model.session.ScoreTerms;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.model.session.Verdict;
 import io.usher.core.model.session.VerdictCount;
-import io.usher.core.model.session.Wish;
 import io.usher.core.placement.Candidate;
 import io.usher.core.placement.HostEvaluation;
 import io.usher.core.state.BrokerView;
@@ -30,16 +30,16 @@ import java.util.Optional;
 final class DedicatedHostSearch {
 
     private final BrokerView view;
-    private final Wish wish;
+    private final SessionRequest request;
 
-    DedicatedHostSearch(BrokerView view, Wish wish) {
+    DedicatedHostSearch(BrokerView view, SessionRequest request) {
         this.view = view;
-        this.wish = wish;
+        this.request = request;
     }
 
     /** Whether the owner is unknown because hosts belong to devices and this one does not report its name. */
     boolean isNameMissing(List<PoolId> pools) {
-        return wish.client().name().isEmpty()
+        return request.client().name().isEmpty()
                 && pools.stream().anyMatch(pool -> policy(pool).dedicated() == DedicationMode.DEVICE);
     }
 
@@ -52,7 +52,7 @@ final class DedicatedHostSearch {
 
     /** The potential owner of a host in the pool; empty where hosts are not dedicated. */
     Optional<BindingOwner> owner(PoolId pool) {
-        return BindingOwner.of(policy(pool).dedicated(), wish.user(), wish.client());
+        return BindingOwner.of(policy(pool).dedicated(), request.user(), request.client());
     }
 
     /** Searches the bound host alone; since it admits no other user, no user in the queue of its pool is overtaken. */
@@ -91,7 +91,7 @@ final class DedicatedHostSearch {
                         // Its owner has no other host.
                         true),
                 view.pool(host.pool()).orElseThrow().settings());
-        if (verdict.isPlaceable() && new SingleSessionHosts(view, wish.user()).contains(host.id())) {
+        if (verdict.isPlaceable() && new SingleSessionHosts(view, request.user()).contains(host.id())) {
             return Verdict.HAS_SESSION;
         }
         boolean isTaken = verdict.isPlaceable()

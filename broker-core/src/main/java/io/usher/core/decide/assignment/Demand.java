@@ -11,7 +11,7 @@ import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.Refused;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public record Demand(
 
     /** Empty for a user who waits for their own session. */
     public static Optional<Demand> of(BrokerView view, QueueEntry place) {
-        return of(view, place.wish(), place.times().since(), Optional.of(place));
+        return of(view, place.sessionRequest(), place.times().since(), Optional.of(place));
     }
 
     private static Stream<Demand> refused(BrokerView view, LogTime now) {
@@ -63,8 +63,9 @@ public record Demand(
         }
         return latest.values().stream().flatMap(decision -> {
             Refused refused = decision.refused().orElseThrow();
-            Wish wish = new Wish(decision.user(), decision.resource(), refused.client(), List.of());
-            return of(view, wish, decision.time(), Optional.empty()).stream();
+            SessionRequest request =
+                    new SessionRequest(decision.user(), decision.resource(), refused.client(), List.of());
+            return of(view, request, decision.time(), Optional.empty()).stream();
         });
     }
 
@@ -73,25 +74,26 @@ public record Demand(
                 && (decision.rule() == DecisionRule.NO_SEAT || decision.rule() == DecisionRule.BOUND_HOST_UNAVAILABLE);
     }
 
-    private static Optional<Demand> of(BrokerView view, Wish wish, LogTime since, Optional<QueueEntry> place) {
-        return view.resource(wish.resource())
+    private static Optional<Demand> of(
+            BrokerView view, SessionRequest request, LogTime since, Optional<QueueEntry> place) {
+        return view.resource(request.resource())
                 .filter(resource -> new ExistingSession(view, resource)
-                        .of(wish.user(), wish.client(), view.now())
+                        .of(request.user(), request.client(), view.now())
                         .isEmpty())
                 .map(resource -> {
                     List<PoolId> pools = resource.settings().pools();
-                    UsageLimits limits = new UsageLimits(view, wish.user(), resource);
+                    UsageLimits limits = new UsageLimits(view, request.user(), resource);
                     return new Demand(
-                            wish.user(),
+                            request.user(),
                             since,
                             place,
-                            new DedicatedHostSearch(view, wish).in(pools).map(HostBinding::host),
+                            new DedicatedHostSearch(view, request).in(pools).map(HostBinding::host),
                             pools.stream().filter(pool -> admits(limits, pool)).toList(),
                             resource.settings().labels().requiredLabels(),
                             resource.settings()
                                     .labels()
                                     .labelSets(view.siteSettings()
-                                            .zoneOf(wish.client().address())));
+                                            .zoneOf(request.client().address())));
                 });
     }
 

@@ -74,7 +74,7 @@ final class NewSession {
         }
         boolean isAnyPoolDedicated = view.bindings().isAnyPoolDedicated();
         if (isAnyPoolDedicated
-                && new DedicatedHostSearch(view, command.wish())
+                && new DedicatedHostSearch(view, command.sessionRequest())
                         .isNameMissing(resource.settings().pools())) {
             return Ruling.refuse(RefusalReason.CLIENT_NAME_MISSING, "resource", resource.id());
         }
@@ -83,7 +83,7 @@ final class NewSession {
         if (placed.reply() instanceof Granted) {
             return placed;
         }
-        return hosts.fallback(command.wish(), resource)
+        return hosts.fallback(command.sessionRequest(), resource)
                 .map(session -> new Reconnect(view, context).enter(command, session, resource, access))
                 .orElse(placed);
     }
@@ -133,9 +133,9 @@ final class NewSession {
         List<PoolId> pools = resource.settings().pools();
         // Checking one flag skips this work at sites without dedicated pools.
         Optional<HostBinding> own = view.bindings().isAnyPoolDedicated()
-                ? new DedicatedHostSearch(view, command.wish()).in(pools)
+                ? new DedicatedHostSearch(view, command.sessionRequest()).in(pools)
                 : Optional.empty();
-        return own.map(binding -> new DedicatedHostSearch(view, command.wish())
+        return own.map(binding -> new DedicatedHostSearch(view, command.sessionRequest())
                         .search(binding, limits, resource.settings().labels().requiredLabels()))
                 .orElseGet(() -> PoolSearch.through(
                         view,
@@ -227,7 +227,7 @@ final class NewSession {
             events.add(new CursorMoved(host.pool(), host.id()));
         }
         if (view.bindings().isAnyPoolDedicated() && decision.rule() == DecisionRule.PLACED) {
-            Optional<BindingOwner> owner = new DedicatedHostSearch(view, command.wish()).owner(host.pool());
+            Optional<BindingOwner> owner = new DedicatedHostSearch(view, command.sessionRequest()).owner(host.pool());
             if (owner.isPresent() && view.bindings().all().size() >= Limits.BINDINGS) {
                 return Refusals.tooManyBindings();
             }

@@ -16,7 +16,7 @@ import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.QueueTimes;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.List;
@@ -76,7 +76,7 @@ final class QueueAdmission {
         }
         QueueEntry entry = new QueueEntry(
                 new QueueEntryId(context.position()),
-                command.wish(),
+                command.sessionRequest(),
                 own.size(),
                 QueueTimes.from(context.now(), command.mayWait().orElseThrow()),
                 context.request());
@@ -85,8 +85,10 @@ final class QueueAdmission {
 
     /** A repeated request updates the client of the place; at feature level 1 the first client stays. */
     private QueueEntry kept(QueueEntry place, AssignSession command) {
-        Wish wish = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? command.wish() : place.wish();
-        return place.prolonged(context.now(), command.mayWait().orElseThrow(), wish);
+        SessionRequest request = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
+                ? command.sessionRequest()
+                : place.sessionRequest();
+        return place.prolonged(context.now(), command.mayWait().orElseThrow(), request);
     }
 
     private static Ruling queued(QueueEntry entry, Decision decision) {

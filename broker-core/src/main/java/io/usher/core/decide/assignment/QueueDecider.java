@@ -56,8 +56,8 @@ public final class QueueDecider {
         if (!entry.times().deadline().isAfter(context.now())) {
             return ended(List.of(timedOut(entry)));
         }
-        Ruling ruling =
-                new AssignmentDecider(view, context.inAnswerTo(entry.request())).assign(AssignSession.of(entry.wish()));
+        Ruling ruling = new AssignmentDecider(view, context.inAnswerTo(entry.request()))
+                .assign(AssignSession.of(entry.sessionRequest()));
         List<Event> events = new ArrayList<>(ruling.events());
         if (!(ruling.reply() instanceof Granted)) {
             events.addAll(QueueExit.of(view, List.of(new QueueLeft(entry, context.now(), ruling.reply()))));

@@ -36,7 +36,8 @@ public final class QueueOrder {
     /** Whether the waiting user can open the resource in a session of the pool instead of getting a new one. */
     private static boolean hasFallback(BrokerView view, QueueEntry entry, PoolId pool, LogTime now) {
         return new SingleSessionHosts(view, entry.user())
-                .fallback(entry.wish(), view.resource(entry.resource()).orElseThrow())
+                .fallback(
+                        entry.sessionRequest(), view.resource(entry.resource()).orElseThrow())
                 .filter(session -> session.seat().pool().equals(pool) && isOpen(session, now))
                 .isPresent();
     }
@@ -56,7 +57,7 @@ public final class QueueOrder {
         UsageLimits limits = new UsageLimits(view, entry.user(), resource);
         return binding(view, entry)
                 .filter(binding -> binding.pool().equals(pool))
-                .map(binding -> new DedicatedHostSearch(view, entry.wish()).search(binding, limits, required))
+                .map(binding -> new DedicatedHostSearch(view, entry.sessionRequest()).search(binding, limits, required))
                 .flatMap(PoolSearch::chosen)
                 .isPresent();
     }
@@ -69,7 +70,7 @@ public final class QueueOrder {
         }
         List<PoolId> pools =
                 view.resource(entry.resource()).orElseThrow().settings().pools();
-        DedicatedHostSearch own = new DedicatedHostSearch(view, entry.wish());
+        DedicatedHostSearch own = new DedicatedHostSearch(view, entry.sessionRequest());
         return own.isNameMissing(pools) ? Optional.empty() : own.in(pools);
     }
 
@@ -105,7 +106,7 @@ public final class QueueOrder {
             return Optional.empty();
         }
         return new ExistingSession(view, view.resource(entry.resource()).orElseThrow())
-                .of(entry.user(), entry.wish().client(), now);
+                .of(entry.user(), entry.sessionRequest().client(), now);
     }
 
     /** Whether a host that is available to the user carries the labels that the resource requires. */

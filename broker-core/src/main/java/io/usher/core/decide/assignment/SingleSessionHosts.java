@@ -9,9 +9,9 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.Wish;
 import io.usher.core.placement.Ranking;
 import io.usher.core.placement.UserRanking;
 import io.usher.core.state.BrokerView;
@@ -53,12 +53,12 @@ final class SingleSessionHosts {
     }
 
     /** The session that the user gets when a new one is impossible: one that runs the resource, else the oldest. */
-    Optional<Session> fallback(Wish wish, Resource resource) {
+    Optional<Session> fallback(SessionRequest request, Resource resource) {
         if (sessions.isEmpty()) {
             return Optional.empty();
         }
         ExistingSession existing = new ExistingSession(view, resource);
-        Optional<HostId> dedicated = new DedicatedHostSearch(view, wish)
+        Optional<HostId> dedicated = new DedicatedHostSearch(view, request)
                 .in(resource.settings().pools())
                 .map(HostBinding::host);
         return sessions.stream()

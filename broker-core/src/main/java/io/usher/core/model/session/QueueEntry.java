@@ -2,6 +2,7 @@ package io.usher.core.model.session;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.StoredName;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.UserName;
 import java.time.Duration;
@@ -16,24 +17,29 @@ import java.util.Optional;
  *     session; from 0
  * @param request the request that asked for it
  */
-public record QueueEntry(QueueEntryId id, Wish wish, int turn, QueueTimes times, Optional<RequestId> request)
+public record QueueEntry(
+        QueueEntryId id,
+        @StoredName("wish") SessionRequest sessionRequest,
+        int turn,
+        QueueTimes times,
+        Optional<RequestId> request)
         implements Comparable<QueueEntry> {
 
     private static final Comparator<QueueEntry> FIRST_PLACES_FIRST =
             Comparator.comparingInt(QueueEntry::turn).thenComparing(QueueEntry::id);
 
     public UserName user() {
-        return wish.user();
+        return sessionRequest.user();
     }
 
     public ResourceId resource() {
-        return wish.resource();
+        return sessionRequest.resource();
     }
 
     /** The client has confirmed that it still waits. */
     public QueueEntry renewed(LogTime now) {
         QueueTimes renewed = new QueueTimes(times.since(), times.deadline(), now.plus(QueueTimes.LEASE));
-        return new QueueEntry(id, wish, turn, renewed, request);
+        return new QueueEntry(id, sessionRequest, turn, renewed, request);
     }
 
     /**
@@ -41,7 +47,7 @@ public record QueueEntry(QueueEntryId id, Wish wish, int turn, QueueTimes times,
      *
      * @param latest for the same user and resource, maybe from another client
      */
-    public QueueEntry prolonged(LogTime now, Duration wait, Wish latest) {
+    public QueueEntry prolonged(LogTime now, Duration wait, SessionRequest latest) {
         QueueTimes longer = new QueueTimes(times.since(), now.plus(wait), now.plus(QueueTimes.LEASE));
         return new QueueEntry(id, latest, turn, longer, request);
     }
@@ -49,7 +55,7 @@ public record QueueEntry(QueueEntryId id, Wish wish, int turn, QueueTimes times,
     /** Moves up after this number of the user's earlier places ended without a session. */
     public QueueEntry movedUp(int places) {
         // Places that were taken under another name of the user did not count for the turn.
-        return new QueueEntry(id, wish, Math.max(0, turn - places), times, request);
+        return new QueueEntry(id, sessionRequest, Math.max(0, turn - places), times, request);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.usher.core.state.encoding;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -12,9 +13,9 @@ import java.util.OptionalInt;
 
 /**
  * Writes records into SHA-256 in one unambiguous form: every value with its type, every text and list with its length,
- * every record with its name and all its components in order of declaration. Since it walks the records themselves, a
- * new component cannot be forgotten; one that was added after the first release is left out while it has its default
- * value, see {@link AddedLater}. Not thread-safe.
+ * every record with its stored name and all its components in order of declaration. Since it walks the records
+ * themselves, a new component cannot be forgotten; one that was added after the first release is left out while it has
+ * its default value, see {@link AddedLater}. Not thread-safe.
  */
 public final class CanonicalEncoder {
 
@@ -80,7 +81,7 @@ public final class CanonicalEncoder {
     }
 
     private void writeRecord(Class<?> named, Record composite) {
-        writeText('r', named.getSimpleName());
+        writeText('r', StoredNames.of(named));
         for (RecordField field : RecordField.of(composite)) {
             writeComponent(field, field.read(composite));
         }

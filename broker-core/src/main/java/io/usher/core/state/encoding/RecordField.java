@@ -1,6 +1,7 @@
 package io.usher.core.state.encoding;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.StoredNames;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -34,7 +35,7 @@ record RecordField(String name, Method accessor, boolean addedLater) {
     private static RecordField opened(RecordComponent component) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
-        return new RecordField(component.getName(), accessor, component.isAnnotationPresent(AddedLater.class));
+        return new RecordField(StoredNames.of(component), accessor, component.isAnnotationPresent(AddedLater.class));
     }
 
     Object read(Record owner) {

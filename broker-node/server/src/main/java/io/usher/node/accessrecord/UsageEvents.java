@@ -19,9 +19,9 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.TicketLaunch;
-import io.usher.core.model.session.Wish;
 import io.usher.core.state.BrokerView;
 import io.usher.node.accessrecord.AccessEvent.What;
 import io.usher.node.accessrecord.AccessEvent.Who;
@@ -40,7 +40,7 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
 
     void derive() {
         if (command instanceof AssignSession asked && outcome.reply() instanceof Refusal refusal) {
-            refused(asked.wish(), refusal);
+            refused(asked.sessionRequest(), refusal);
         } else if (command instanceof RecordLogon logon && !(outcome.reply() instanceof Refusal)) {
             before.session(logon.session()).ifPresent(session -> loggedOn(session, logon));
         } else if (command instanceof RecordShadow shadow && !(outcome.reply() instanceof Refusal)) {
@@ -52,16 +52,16 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
             if (event instanceof SessionChanged changed) {
                 changed(changed.session(), changed.change());
             } else if (event instanceof QueueLeft left && left.outcome() instanceof Refusal refusal) {
-                refused(left.entry().wish(), refusal);
+                refused(left.entry().sessionRequest(), refusal);
             }
         }
     }
 
-    private void refused(Wish wish, Refusal refusal) {
+    private void refused(SessionRequest request, Refusal refusal) {
         events.add(
                 AccessKind.LAUNCH_REFUSED,
-                Who.of(before.names().spelled(wish.user()), wish.client()),
-                new What(wish.resource().value(), "", ""),
+                Who.of(before.names().spelled(request.user()), request.client()),
+                new What(request.resource().value(), "", ""),
                 word(refusal.reason()));
     }
 

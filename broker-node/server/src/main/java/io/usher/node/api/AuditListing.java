@@ -5,6 +5,7 @@ import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.StandIn;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.security.AuditChange;
 import io.usher.core.model.security.AuditEntry;
 import io.usher.core.model.security.Origin;
@@ -29,7 +30,7 @@ record AuditListing(ListAuditEntriesRequest request) {
     /** A missing identity alone does not tell, since people have none on a site without TLS. */
     private static final Set<String> AUTOMATIC = Stream.of(
                     FoundSite.class, RecordLead.class, RegisterBroker.class, RunScheduleStep.class, StandIn.class)
-            .map(Class::getSimpleName)
+            .map(StoredNames::of)
             .collect(Collectors.toUnmodifiableSet());
 
     /** A request without the newer fields accepts page tokens from brokers that predate them. */

@@ -103,7 +103,8 @@ public final class QueueGrpc extends QueueServiceGrpc.QueueServiceImplBase {
                     }
                     standing.place()
                             .filter(entry -> isClient)
-                            .ifPresent(entry -> caller.requireUser(entry.wish().user(), call.names()));
+                            .ifPresent(entry ->
+                                    caller.requireUser(entry.sessionRequest().user(), call.names()));
                     return true;
                 });
     }

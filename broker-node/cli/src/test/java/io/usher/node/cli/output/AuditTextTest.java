@@ -3,6 +3,7 @@ package io.usher.node.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.HostSettings;
@@ -74,7 +75,7 @@ class AuditTextTest {
         for (RecordComponent component : record.getRecordComponents()) {
             Class<?> type = contained(component.getGenericType());
             if (type == wanted) {
-                names.add(component.getName());
+                names.add(StoredNames.of(component));
             } else if (type.isRecord()) {
                 collect(type, wanted, names);
             }

@@ -43,8 +43,8 @@ public final class QueueMapping {
                 .setPosition(position)
                 .setEnterTime(Times.of(entry.times().since()))
                 .setDeadline(Times.of(entry.times().deadline()))
-                .setClientName(entry.wish().client().name())
-                .setClientAddress(entry.wish().client().address())
+                .setClientName(entry.sessionRequest().client().name())
+                .setClientAddress(entry.sessionRequest().client().address())
                 .setTurn(entry.turn())
                 .build();
     }

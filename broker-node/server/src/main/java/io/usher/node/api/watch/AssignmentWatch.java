@@ -7,7 +7,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
-import io.usher.core.model.session.Wish;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.EndedWait;
 import io.usher.node.api.call.Assignments;
@@ -36,9 +36,9 @@ final class AssignmentWatch {
 
         /** The user who waits or waited. */
         Optional<UserName> user() {
-            return waiting.map(QueueEntry::wish)
-                    .or(() -> ended.map(EndedWait::wish))
-                    .map(Wish::user);
+            return waiting.map(QueueEntry::sessionRequest)
+                    .or(() -> ended.map(EndedWait::sessionRequest))
+                    .map(SessionRequest::user);
         }
     }
 
@@ -81,13 +81,15 @@ final class AssignmentWatch {
         if (ended.isEmpty()) {
             refuse(Refusal.of(RefusalReason.NOT_WAITING, "entry", id));
         } else if (ended.get().outcome() instanceof Granted granted) {
-            assignments.of(call, granted, ended.get().wish().resource(), forms).whenComplete((assignment, failure) -> {
-                if (failure != null) {
-                    observer.onError(StatusMapping.toStatus(failure));
-                } else {
-                    tell(header, assignment);
-                }
-            });
+            assignments
+                    .of(call, granted, ended.get().sessionRequest().resource(), forms)
+                    .whenComplete((assignment, failure) -> {
+                        if (failure != null) {
+                            observer.onError(StatusMapping.toStatus(failure));
+                        } else {
+                            tell(header, assignment);
+                        }
+                    });
         } else {
             refuse((Refusal) ended.get().outcome());
         }

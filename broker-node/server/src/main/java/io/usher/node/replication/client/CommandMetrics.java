@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.usher.core.command.Command;
 import io.usher.core.command.Refusal;
+import io.usher.core.model.StoredNames;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
@@ -26,7 +27,7 @@ public final class CommandMetrics implements Collector {
     private final ClassValue<OutcomeSeries<Outcome, DistributionDataPoint>> kinds = new ClassValue<>() {
         @Override
         protected OutcomeSeries<Outcome, DistributionDataPoint> computeValue(Class<?> type) {
-            return series(durations, type.getSimpleName());
+            return series(durations, StoredNames.of(type));
         }
     };
 

@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.broker.BrokerSettings;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where records and messages differ: other names, values that old records lack, and types that are written as others.
+ * Records and components go by their {@link StoredNames}.
  */
 final class BindingRules {
 
@@ -138,12 +140,12 @@ final class BindingRules {
     }
 
     static String name(Class<?> owner, RecordComponent component) {
-        return String.join(".", owner.getSimpleName(), component.getName());
+        return String.join(".", StoredNames.of(owner), StoredNames.of(component));
     }
 
     /** The field for a component; null when the message has none, or none that could hold it. */
     static @Nullable FieldDescriptor field(Descriptor message, Class<?> owner, RecordComponent component) {
-        String plain = underscored(component.getName());
+        String plain = underscored(StoredNames.of(component));
         Class<?> type = valueType(component);
         boolean needsMessage = type.isRecord() && components(type).length > 1;
         String first = NAMES.getOrDefault(name(owner, component), plain.concat(SUFFIXES.getOrDefault(type, "")));
@@ -160,8 +162,8 @@ final class BindingRules {
 
     /** The field of a oneof for one of its types: {@code PoolAnswer} is {@code pool}. */
     static FieldDescriptor field(OneofDescriptor oneof, Class<?> type) {
-        String plain = underscored(type.getSimpleName());
-        String name = NAMES.getOrDefault(type.getSimpleName(), plain.replace("_answer", ""));
+        String plain = underscored(StoredNames.of(type));
+        String name = NAMES.getOrDefault(StoredNames.of(type), plain.replace("_answer", ""));
         return oneof.getFields().stream()
                 .filter(field -> field.getName().equals(name))
                 .findFirst()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.usher.core.command.Reply;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.Session;
@@ -83,7 +84,7 @@ class BinderTest {
         if (type == Session.class) {
             collect(SessionParts.class, names);
         } else if (type.isRecord()) {
-            names.add(type.getSimpleName());
+            names.add(StoredNames.of(type));
             for (RecordComponent component : type.getRecordComponents()) {
                 if (names.add(BindingRules.name(type, component))) {
                     collect(BindingRules.valueType(component), names);

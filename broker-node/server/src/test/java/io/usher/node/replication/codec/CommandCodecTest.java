@@ -11,6 +11,7 @@ import io.usher.core.command.CreatePool;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.StoredNames;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.pool.CounterWeights;
 import io.usher.core.model.pool.Counters;
@@ -79,7 +80,7 @@ class CommandCodecTest {
         Map<String, String> written = new TreeMap<>();
         for (Command command : Samples.commands()) {
             byte[] bytes = CommandCodec.encode(new Proposal(REQUEST, command)).toByteArray();
-            written.put(command.getClass().getSimpleName(), HexFormat.of().formatHex(bytes));
+            written.put(StoredNames.of(command.getClass()), HexFormat.of().formatHex(bytes));
         }
         assertThat(written).isEqualTo(golden());
     }
@@ -87,7 +88,7 @@ class CommandCodecTest {
     @Test
     void readsTheBytesThatAreInTheLogsAlready() {
         for (Command command : Samples.commands()) {
-            String hex = golden().getOrDefault(command.getClass().getSimpleName(), "");
+            String hex = golden().getOrDefault(StoredNames.of(command.getClass()), "");
             ByteString bytes = ByteString.copyFrom(HexFormat.of().parseHex(hex));
             assertThat(CommandCodec.decode(bytes)).isEqualTo(new Proposal(REQUEST, command));
         }

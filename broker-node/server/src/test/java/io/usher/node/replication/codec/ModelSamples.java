@@ -88,11 +88,11 @@ import io.usher.core.model.session.Seat;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionAction;
 import io.usher.core.model.session.SessionParts;
+import io.usher.core.model.session.SessionRequest;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
 import io.usher.core.model.session.UserLimit;
-import io.usher.core.model.session.Wish;
 import io.usher.core.state.EndedWait;
 import io.usher.core.state.NotificationImage;
 import io.usher.core.state.StateImage;
@@ -263,7 +263,7 @@ final class ModelSamples {
 
     static final QueueEntry QUEUED = new QueueEntry(
             new QueueEntryId(at(955, 3)),
-            new Wish(USER, RESOURCE.id(), CLIENT, List.of(new GroupName("staff"))),
+            new SessionRequest(USER, RESOURCE.id(), CLIENT, List.of(new GroupName("staff"))),
             2,
             new QueueTimes(new LogTime(1_700L), new LogTime(1_800L), new LogTime(1_750L)),
             Optional.of(new RequestId("request-2")));
@@ -365,7 +365,7 @@ final class ModelSamples {
                         List.of(QUEUED),
                         List.of(new EndedWait(
                                 new QueueEntryId(at(944, 1)),
-                                QUEUED.wish(),
+                                QUEUED.sessionRequest(),
                                 new LogTime(1_701L),
                                 Refusal.of(RefusalReason.WAIT_TIMED_OUT, "entry", "q-944-1")))),
                 List.of(DecisionSamples.placed(), DecisionSamples.withoutHost()),
