@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The keys of settings files are the options of the commands, and the manual has them all. */
 class SettingsKeysTest {
 
-    private static final Path PAGE = Path.of("docs/settings-files.md");
+    private static final Path PAGE = Path.of("docs/reference/settings.md");
     private static final String BEGIN = "<!-- keys -->\n";
     private static final String END = "<!-- end of keys -->\n";
 
