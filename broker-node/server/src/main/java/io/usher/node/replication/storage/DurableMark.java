@@ -10,7 +10,7 @@ import java.util.zip.CRC32;
 
 /**
  * A recent index up to which the log is known to be durable. Distinguishes a tail torn by a crash, which was never
- * acknowledged, from damage to acknowledged entries. Only for one thread at a time.
+ * acknowledged, from damage to acknowledged entries. Thread-safe.
  */
 final class DurableMark {
 
@@ -36,7 +36,7 @@ final class DurableMark {
         return new DurableMark(file, Long.parseLong(matcher.group(1)));
     }
 
-    long index() {
+    synchronized long index() {
         return index;
     }
 
@@ -46,14 +46,14 @@ final class DurableMark {
     }
 
     /** Creates the file, so that its absence is a loss from now on. */
-    void create() throws IOException {
+    synchronized void create() throws IOException {
         if (!exists()) {
             write(index);
         }
     }
 
     /** Moves the mark; does nothing when the mark is already there. */
-    void advance(long committedAndFlushed) throws IOException {
+    synchronized void advance(long committedAndFlushed) throws IOException {
         if (committedAndFlushed > index) {
             write(committedAndFlushed);
             index = committedAndFlushed;
