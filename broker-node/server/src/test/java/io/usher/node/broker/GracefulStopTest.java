@@ -32,6 +32,8 @@ class GracefulStopTest {
                     .findFirst()
                     .orElseThrow();
             brokers.remove(primary);
+            // A primary records its own term a moment after it has registered, and that clears earlier promotions.
+            soon().until(() -> profile(primary, id).hasLead());
 
             primary.node().stop();
 
