@@ -18,8 +18,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.usher.node.files.AtomicFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -228,6 +230,14 @@ class NodeArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..")
             .because("the JDK does what brokers need of cryptography; only certificates and NLA need a library");
+
+    @ArchTest
+    static final ArchRule filesAreReplacedInOnePlace = noClasses()
+            .that()
+            .doNotBelongToAnyOf(AtomicFile.class)
+            .should()
+            .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
+            .because("leftover files, links and the order of syncs are easy to get wrong");
 
     @ArchTest
     static final ArchRule onlyProgramsExit = noClasses()

@@ -1,15 +1,14 @@
 package io.usher.node.pki;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads and writes certificates and keys as PEM files. Only the owner can read a key file, from the moment of its
- * creation.
+ * creation. Files are replaced durably: a CA rotation goes on once a machine has its files, so a power failure must not
+ * bring the old ones back.
  */
 public final class PemFiles {
 
@@ -149,13 +149,12 @@ public final class PemFiles {
      * @throws IOException when it cannot be written; then the file is as before
      */
     public static void replace(Path file, String text) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        create(next, "rw-r--r--", text);
-        // Whatever the umask is.
-        Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
-        moveDurably(next, file);
+        AtomicFile.replaceDurably(file, next -> {
+            create(next, "rw-r--r--", text);
+            // Whatever the umask is.
+            Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+        });
     }
 
     /**
@@ -163,29 +162,15 @@ public final class PemFiles {
      * so that root can write it for a service.
      */
     public static void replaceSecret(Path file, String text) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        create(next, "rw-------", text);
-        UserPrincipal owner = Files.getOwner(next.toAbsolutePath().resolveSibling("."));
-        PosixFileAttributeView view =
-                Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-        if (view.getOwner().getName().equals("root")) {
-            view.setOwner(owner);
-        }
-        moveDurably(next, file);
-    }
-
-    /** A CA rotation goes on once a machine has its files, so a power failure must not bring the old ones back. */
-    private static void moveDurably(Path next, Path file) throws IOException {
-        sync(next);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(file.toAbsolutePath().resolveSibling("."));
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, LinkOption.NOFOLLOW_LINKS)) {
-            channel.force(true);
-        }
+        AtomicFile.replaceDurably(file, next -> {
+            create(next, "rw-------", text);
+            UserPrincipal owner = Files.getOwner(next.toAbsolutePath().resolveSibling("."));
+            PosixFileAttributeView view =
+                    Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+            if (view.getOwner().getName().equals("root")) {
+                view.setOwner(owner);
+            }
+        });
     }
 
     /** Returns a private key as text in PEM. */

@@ -1,12 +1,12 @@
 package io.usher.node.pki;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
@@ -114,8 +114,7 @@ public final class RevocationList {
     }
 
     private void replace(byte[] list) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(next, PemFiles.pem("X509 CRL", list), StandardCharsets.US_ASCII);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.replace(
+                file, next -> Files.writeString(next, PemFiles.pem("X509 CRL", list), StandardCharsets.US_ASCII));
     }
 }

@@ -6,12 +6,11 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -133,20 +132,12 @@ public final class BrokerKey {
         byte[] open = pair.getPublic().getEncoded();
         ByteBuffer content = ByteBuffer.allocate(2 * Integer.BYTES + secret.length + open.length + CHECKSUM_BYTES);
         content.putInt(secret.length).put(secret).putInt(open.length).put(open);
-        content.put(checksum(content.array())).flip();
+        content.put(checksum(content.array()));
 
         Path temporary =
                 Files.createTempFile(directory, FILE_NAME, ".new", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            while (content.hasRemaining()) {
-                channel.write(content);
-            }
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Files.write(temporary, content.array(), StandardOpenOption.WRITE);
+        AtomicFile.renameDurably(temporary, file);
         Arrays.fill(content.array(), (byte) 0);
     }
 

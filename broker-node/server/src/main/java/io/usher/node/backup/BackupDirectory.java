@@ -3,6 +3,7 @@ package io.usher.node.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.files.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -127,10 +127,8 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
     /** Gives a verified file the name of a backup, durably. */
     Path publish(Path verified, Instant time, boolean isExtra) throws IOException {
         Path file = path.resolve(prefix() + TIME.format(time) + (isExtra ? EXTRA : "") + ".backup");
-        Files.move(verified, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(path)) {
-            directory.force(true);
-        }
+        AtomicFile.rename(verified, file);
+        AtomicFile.sync(path);
         return file;
     }
 }

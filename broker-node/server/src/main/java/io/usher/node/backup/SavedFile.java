@@ -3,6 +3,7 @@ package io.usher.node.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.google.protobuf.ByteString;
+import io.usher.node.files.AtomicFile;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -87,19 +87,16 @@ public record SavedFile(String name, String owner, String group, String permissi
             return;
         }
         Path file = root.resolve(name).toAbsolutePath();
-        Path next = file.resolveSibling(file.getFileName() + UNFINISHED);
         Files.createDirectories(file.getParent());
-        Files.deleteIfExists(next);
-        if (content.isPresent()) {
-            create(next, content.get());
-        } else {
-            Files.createDirectory(next);
-        }
-        setAttributes(next);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.getParent())) {
-            directory.force(true);
-        }
+        AtomicFile.replace(file, UNFINISHED, next -> {
+            if (content.isPresent()) {
+                create(next, content.get());
+            } else {
+                Files.createDirectory(next);
+            }
+            setAttributes(next);
+        });
+        AtomicFile.sync(file.resolveSibling("."));
     }
 
     private static void create(Path file, ByteString bytes) throws IOException {

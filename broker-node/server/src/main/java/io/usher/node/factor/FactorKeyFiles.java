@@ -1,12 +1,10 @@
 package io.usher.node.factor;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,15 +81,7 @@ public final class FactorKeyFiles {
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         // A temporary file is readable by its owner only.
         Path written = Files.write(Files.createTempFile(directory, "key", ".new"), key.bytes());
-        sync(written);
-        Files.move(written, directory.resolve(key.id() + ".key"), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
-        sync(directory.resolve(".."));
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        AtomicFile.renameDurably(written, directory.resolve(key.id() + ".key"));
+        AtomicFile.sync(directory.resolve(".."));
     }
 }

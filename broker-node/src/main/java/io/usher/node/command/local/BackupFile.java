@@ -7,6 +7,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Progress;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.command.backup.LocalKeys;
+import io.usher.node.files.AtomicFile;
 import io.usher.proto.v1.Backup;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ReadConsistency;
@@ -19,7 +20,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -142,7 +142,7 @@ final class BackupFile {
                     "the file has the digest " + written.getDigest() + ", but the broker sent " + sent.getDigest());
         }
         Path complete = keys.isPresent() ? addKeys(keys.get(), written.getSiteId()) : unfinished;
-        Files.move(complete, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.rename(complete, file);
         return written.toBuilder().setBytes(Files.size(file)).build();
     }
 

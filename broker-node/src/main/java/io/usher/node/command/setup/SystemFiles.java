@@ -1,5 +1,6 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,23 +56,18 @@ final class SystemFiles {
                 next -> Files.setPosixFilePermissions(Files.createFile(next), PosixFilePermissions.fromString(mode)));
     }
 
-    private interface Creation {
-        void create(Path file) throws IOException;
-    }
-
-    private static void replace(Path file, String text, Creation creation) {
+    private static void replace(Path file, String text, AtomicFile.Creator creator) {
         try {
             Path real = Files.exists(file) ? file.toRealPath() : file;
-            Path next = real.resolveSibling(real.getFileName() + ".new");
-            Files.deleteIfExists(next);
-            creation.create(next);
-            Files.writeString(
-                    next,
-                    text,
-                    StandardCharsets.ISO_8859_1,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.replace(real, next -> {
+                creator.create(next);
+                Files.writeString(
+                        next,
+                        text,
+                        StandardCharsets.ISO_8859_1,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.SYNC);
+            });
         } catch (IOException e) {
             throw WrittenConfiguration.failed(file, e);
         }

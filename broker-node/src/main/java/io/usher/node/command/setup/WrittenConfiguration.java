@@ -3,11 +3,11 @@ package io.usher.node.command.setup;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -85,12 +85,11 @@ public final class WrittenConfiguration implements SetupStep {
     public void run() {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            // A crash leaves the old file or the new one.
-            Path next = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(next, whole());
-            // The services read it as another user, whatever root's umask is.
-            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.replace(file, next -> {
+                Files.writeString(next, whole());
+                // The services read it as another user, whatever root's umask is.
+                Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+            });
         } catch (IOException e) {
             throw failed(file, e);
         }

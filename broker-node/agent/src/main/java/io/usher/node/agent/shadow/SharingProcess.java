@@ -7,6 +7,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import io.usher.core.model.security.UserName;
+import io.usher.node.files.AtomicFile;
 import io.usher.proto.v1.ShadowQuestion;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
@@ -95,7 +95,7 @@ final class SharingProcess implements Closeable {
      */
     Path takeSocket() throws IOException {
         Path socket = directory.resolve("socket");
-        Files.move(directory.resolve(OWN).resolve("socket"), socket, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(directory.resolve(OWN).resolve("socket"), socket);
         PosixFileAttributes found = Files.readAttributes(socket, PosixFileAttributes.class, NOFOLLOW_LINKS);
         if (!found.isOther() || !found.owner().equals(owner)) {
             throw new IOException("expected a socket of " + owner.getName() + " at " + socket);

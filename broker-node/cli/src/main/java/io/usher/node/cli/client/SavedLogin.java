@@ -3,13 +3,13 @@ package io.usher.node.cli.client;
 import io.usher.node.config.Address;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.enrollment.RotationFollower;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.TlsDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -114,9 +114,9 @@ public record SavedLogin(List<Address> servers, Path directory) {
 
     /** Replaces the file as a whole: other commands read and write it meanwhile. */
     void saveServers(List<Address> next) throws IOException {
-        Path draft = directory.resolve(SERVERS + "." + ProcessHandle.current().pid());
-        Files.write(draft, next.stream().map(Address::toString).toList());
-        Files.move(draft, directory.resolve(SERVERS), StandardCopyOption.ATOMIC_MOVE);
+        List<String> lines = next.stream().map(Address::toString).toList();
+        String suffix = "." + ProcessHandle.current().pid();
+        AtomicFile.replace(directory.resolve(SERVERS), suffix, draft -> Files.write(draft, lines));
     }
 
     Instant serversSaved() throws IOException {

@@ -3,13 +3,13 @@ package io.usher.node.cli.report;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,11 +41,12 @@ record PositionFile(Path file) {
 
     /** Replaces the file atomically. */
     void write(String position) {
-        Path next = file.resolveSibling(file.getFileName() + ".tmp");
         try {
-            Files.deleteIfExists(next);
-            Files.writeString(next, position + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.replace(
+                    file,
+                    ".tmp",
+                    next -> Files.writeString(
+                            next, position + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC));
         } catch (IOException e) {
             throw failed("write", e);
         }

@@ -2,12 +2,12 @@ package io.usher.node.cli.session;
 
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.files.RdpFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -63,7 +63,7 @@ final class TicketFile {
         Path fresh = Files.createTempFile(directory, ".ticket", "", OWNER_ONLY);
         try {
             Files.write(fresh, contents);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(fresh, file);
         } finally {
             Files.deleteIfExists(fresh);
         }

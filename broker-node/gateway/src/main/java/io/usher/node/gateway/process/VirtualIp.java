@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.util.Durations;
 import io.usher.core.model.gateway.GatewayProfile;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.wire.Subnet;
 import io.usher.proto.v1.SharedAddress;
 import io.usher.proto.v1.VirtualIpStatus;
@@ -14,7 +15,6 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +62,10 @@ final class VirtualIp {
     }
 
     private static void write(Path file, String text) throws IOException {
-        Path next = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
-        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replace(file, next -> {
+            Files.writeString(next, text);
+            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+        });
     }
 
     private List<Subnet> subnets() throws SocketException {

@@ -1,12 +1,12 @@
 package io.usher.node.replication.storage;
 
+import io.usher.node.files.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
@@ -50,27 +50,16 @@ public final class DurableFile {
             throw e;
         }
         check.check(temporary);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncDirectory(file.resolveSibling("."));
-    }
-
-    /** Makes the entries of a directory durable. */
-    static void syncDirectory(Path directory) throws IOException {
-        sync(directory);
+        AtomicFile.rename(temporary, file);
+        AtomicFile.sync(file.resolveSibling("."));
     }
 
     /** Makes everything below a directory durable, including files of other writers. */
     static void syncTree(Path root) throws IOException {
         try (Stream<Path> tree = Files.walk(root)) {
             for (Path path : tree.toList()) {
-                sync(path);
+                AtomicFile.sync(path);
             }
-        }
-    }
-
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

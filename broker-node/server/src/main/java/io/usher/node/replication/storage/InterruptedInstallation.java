@@ -1,5 +1,6 @@
 package io.usher.node.replication.storage;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class InterruptedInstallation {
         if (newest.isPresent() && !Files.exists(group.resolve(SNAPSHOTS))) {
             LOG.warn("the installation of a snapshot was interrupted: putting {} back", newest.get());
             Files.move(newest.get(), group.resolve(SNAPSHOTS));
-            DurableFile.syncDirectory(group);
+            AtomicFile.sync(group);
         }
         for (Path path : aside) {
             if (Files.exists(path)) {

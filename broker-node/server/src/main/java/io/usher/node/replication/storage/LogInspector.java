@@ -1,10 +1,10 @@
 package io.usher.node.replication.storage;
 
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ final class LogInspector {
         for (int i = segments.size() - 1; i >= 0; i--) {
             Files.delete(segments.get(i).path());
         }
-        DurableFile.syncDirectory(directory);
+        AtomicFile.sync(directory);
     }
 
     private static LogSegmentScan inspect(LogFile segment, long durable, boolean newest) throws IOException {
@@ -102,11 +102,11 @@ final class LogInspector {
             // The name of the file contains its last index.
             String name = "log_" + segment.start() + "-" + scan.lastIndex();
             if (scan.hasEntries()) {
-                Files.move(segment.path(), segment.path().resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.rename(segment.path(), segment.path().resolveSibling(name));
             } else {
                 Files.delete(segment.path());
             }
-            DurableFile.syncDirectory(segment.path().resolveSibling("."));
+            AtomicFile.sync(segment.path().resolveSibling("."));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.usher.node.replication.storage;
 
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.StateImage;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.replication.codec.FormatException;
 import io.usher.node.replication.codec.SnapshotCodec;
 import io.usher.node.replication.codec.SnapshotReader;
@@ -103,7 +104,7 @@ public final class SnapshotFiles {
     public void setAside(SnapshotFile snapshot) throws IOException {
         Path aside = snapshot.path().resolveSibling(snapshot.path().getFileName() + DAMAGED);
         Files.move(snapshot.path(), aside);
-        DurableFile.syncDirectory(directory);
+        AtomicFile.sync(directory);
         LOG.error("snapshot {} is damaged and was renamed to {}", snapshot.path(), aside);
     }
 
@@ -124,7 +125,7 @@ public final class SnapshotFiles {
             Path plain = file.resolveSibling(name.substring(0, name.length() - DAMAGED.length()));
             if (parse(plain).isPresent() && !Files.exists(plain) && isWhole(file)) {
                 Files.move(file, plain);
-                DurableFile.syncDirectory(directory);
+                AtomicFile.sync(directory);
                 LOG.warn("snapshot {} had been set aside as damaged; it is valid and was renamed back", plain);
             }
         }

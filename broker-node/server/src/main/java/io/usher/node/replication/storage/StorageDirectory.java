@@ -1,13 +1,13 @@
 package io.usher.node.replication.storage;
 
 import io.usher.core.state.StateImage;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.ReplicaStatus.DiskSpace;
 import io.usher.node.replication.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class StorageDirectory implements AutoCloseable {
         this.identity = identity;
         this.durable = durable;
         this.logDirectory = new LogDirectory(
-                root.resolve(RAFT).resolve(identity.group().toString()).resolve(CURRENT), DurableFile::sync);
+                root.resolve(RAFT).resolve(identity.group().toString()).resolve(CURRENT), AtomicFile::sync);
     }
 
     /**
@@ -258,12 +258,11 @@ public final class StorageDirectory implements AutoCloseable {
         }
         Files.createDirectories(snapshots);
         for (SnapshotFiles.SnapshotFile snapshot : new SnapshotFiles(restored, identity.site()).list()) {
-            Files.move(
-                    snapshot.path(), snapshots.resolve(snapshot.path().getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(snapshot.path(), snapshots.resolve(snapshot.path().getFileName()));
         }
-        DurableFile.syncDirectory(snapshots);
+        AtomicFile.sync(snapshots);
         Files.delete(restored);
-        DurableFile.syncDirectory(root);
+        AtomicFile.sync(root);
     }
 
     /**
@@ -310,7 +309,7 @@ public final class StorageDirectory implements AutoCloseable {
     /** From now on an empty log is a loss. To be called before the broker can vote. */
     public void markFormatted() throws IOException {
         if (!identity.formatted()) {
-            DurableFile.syncDirectory(root.resolve(RAFT));
+            AtomicFile.sync(root.resolve(RAFT));
             durable.create();
             identity = identity.withFormatted();
             writeIdentity(root, identity);

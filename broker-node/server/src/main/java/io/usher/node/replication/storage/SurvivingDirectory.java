@@ -2,12 +2,12 @@ package io.usher.node.replication.storage;
 
 import io.usher.core.state.StateImage;
 import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.files.AtomicFile;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -124,7 +124,7 @@ public final class SurvivingDirectory implements AutoCloseable {
         Path restored = Files.createDirectories(next.resolve(StorageDirectory.RESTORED));
         new SnapshotFiles(restored, group.site())
                 .write(StorageDirectory.FIRST_TERM, begin.applied().index(), begin);
-        DurableFile.syncDirectory(root);
+        AtomicFile.sync(root);
         StorageIdentity identity = StorageIdentity.alone(group.site(), group.self(), origin);
         DurableFile.write(next.resolve(StorageDirectory.IDENTITY), out -> out.write(identity.toBytes()));
         return exchange();
@@ -187,15 +187,15 @@ public final class SurvivingDirectory implements AutoCloseable {
         if (Files.exists(restored)) {
             Files.createDirectories(before);
             for (Path old : old()) {
-                Files.move(old, before.resolve(old.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.rename(old, before.resolve(old.getFileName()));
             }
-            DurableFile.syncDirectory(before);
-            DurableFile.syncDirectory(root);
-            Files.move(restored, root.resolve(StorageDirectory.RESTORED), StandardCopyOption.ATOMIC_MOVE);
-            DurableFile.syncDirectory(root);
+            AtomicFile.sync(before);
+            AtomicFile.sync(root);
+            AtomicFile.rename(restored, root.resolve(StorageDirectory.RESTORED));
+            AtomicFile.sync(root);
         }
-        Files.move(identity, root.resolve(StorageDirectory.IDENTITY), StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncDirectory(root);
+        AtomicFile.rename(identity, root.resolve(StorageDirectory.IDENTITY));
+        AtomicFile.sync(root);
         InterruptedInstallation.deleteTree(next);
         return before;
     }

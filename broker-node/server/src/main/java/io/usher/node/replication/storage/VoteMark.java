@@ -2,6 +2,7 @@ package io.usher.node.replication.storage;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +82,7 @@ final class VoteMark {
         Content now = read();
         if (!known.equals(Optional.of(now))) {
             // The mark must not outlast a rename that Ratis has only just made.
-            DurableFile.syncDirectory(vote.resolveSibling("."));
+            AtomicFile.sync(vote.resolveSibling("."));
             DurableFile.write(file, out -> out.write(now.text().getBytes(StandardCharsets.UTF_8)));
             known = Optional.of(now);
         }
