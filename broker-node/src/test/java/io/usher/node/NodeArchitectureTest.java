@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.usher.node.files.AtomicFile;
+import io.usher.node.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -238,6 +240,14 @@ class NodeArchitectureTest {
             .should()
             .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
             .because("leftover files, links and the order of syncs are easy to get wrong");
+
+    @ArchTest
+    static final ArchRule programsAreRunInOnePlace = noClasses()
+            .that()
+            .doNotBelongToAnyOf(ChildProcess.class)
+            .should()
+            .callMethodWhere(target(rawReturnType(Process.class)))
+            .because("a program can hang, print without end, or leave children behind that hold its pipes");
 
     @ArchTest
     static final ArchRule onlyProgramsExit = noClasses()

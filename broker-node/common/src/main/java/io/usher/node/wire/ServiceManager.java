@@ -8,8 +8,10 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDomainDatagramChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.usher.node.process.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,13 +100,12 @@ public final class ServiceManager {
     private static void run(String message) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("systemd-notify"));
         command.addAll(List.of(message.split("\n")));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        if (!process.waitFor(5, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            process.destroyForcibly();
-            throw new IOException("systemd-notify failed");
+        ProcessBuilder program =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        try (ChildProcess process = ChildProcess.start(program)) {
+            if (!process.awaitExit(Duration.ofSeconds(5)) || process.exitStatus() != 0) {
+                throw new IOException("systemd-notify failed");
+            }
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.usher.node.notice;
 
 import io.usher.node.api.NotificationMessages.Message;
+import io.usher.node.process.ChildProcess;
+import io.usher.node.process.OutputFile;
 import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -37,16 +37,13 @@ public final class Script implements Receiver {
     @Override
     public Optional<String> tell(Message message) {
         try {
-            // Files instead of pipes: a program may read nothing, and may leave processes running that hold a pipe
-            // forever.
+            // A file instead of a pipe, because a program may read nothing.
             Path given = Files.createTempFile("usher-", ".notice");
-            Path printed = Files.createTempFile("usher-", ".printed").toRealPath();
-            try {
+            try (OutputFile printed = OutputFile.create()) {
                 Files.writeString(given, message.json());
                 return run(message, given, printed);
             } finally {
                 Files.deleteIfExists(given);
-                Files.deleteIfExists(printed);
             }
         } catch (IOException e) {
             LOG.warn("the program of notifications.script cannot be run: {}", ProgramErrors.message(e));
@@ -57,41 +54,41 @@ public final class Script implements Receiver {
         }
     }
 
-    private Optional<String> run(Message message, Path given, Path printed) throws IOException, InterruptedException {
+    private Optional<String> run(Message message, Path given, OutputFile printed)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(given.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.to(printed.toFile()));
+                .redirectOutput(printed.redirect());
         builder.environment().put("NOTIFICATION_ID", message.id());
         builder.environment().put("NOTIFICATION_TEXT", message.text());
-        Process process = builder.start();
-        try {
+        ChildProcess process = ChildProcess.start(builder);
+        try (process) {
             Optional<String> excess = await(process, printed);
-            if (excess.isPresent() || process.exitValue() == 0) {
+            if (excess.isPresent() || process.exitStatus() == 0) {
                 return excess;
             }
-            LOG.warn("the program of notifications.script printed: {}", beginning(printed));
-            return Optional.of("the script exited with status " + process.exitValue());
+            LOG.warn("the program of notifications.script printed: {}", printed.singleLine(LOGGED_BYTES));
+            return Optional.of("the script exited with status " + process.exitStatus());
         } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-            new OutputHolders(printed).end();
+            new OutputHolders(printed.path()).end();
         }
     }
 
     /**
      * Returns the limit that the program exceeded, if any. Processes that it left running may use the rest of the time.
      */
-    private static Optional<String> await(Process process, Path printed) throws IOException, InterruptedException {
-        OutputHolders holders = new OutputHolders(printed);
+    private static Optional<String> await(ChildProcess process, OutputFile printed)
+            throws IOException, InterruptedException {
+        OutputHolders holders = new OutputHolders(printed.path());
         for (int looks = 0; looks < SECONDS * LOOKS_PER_SECOND; looks++) {
-            if (process.waitFor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (process.awaitExit(Duration.ofMillis(PAUSE_MILLIS))) {
                 if (!holders.goesOn()) {
                     return Optional.empty();
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
-            if (Files.size(printed) > MAXIMUM_PRINTED_BYTES) {
+            if (printed.size() > MAXIMUM_PRINTED_BYTES) {
                 return unlessEnded(process, "the script printed too much");
             }
         }
@@ -102,19 +99,11 @@ public final class Script implements Receiver {
      * The exit status of the script says whether the notification was delivered, regardless of the processes it left
      * running.
      */
-    private static Optional<String> unlessEnded(Process process, String excess) {
+    private static Optional<String> unlessEnded(ChildProcess process, String excess) {
         if (process.isAlive()) {
             return Optional.of(excess);
         }
         LOG.warn("ending processes that the program of notifications.script left running and that still print");
         return Optional.empty();
-    }
-
-    private static String beginning(Path printed) throws IOException {
-        try (InputStream in = Files.newInputStream(printed)) {
-            return new String(in.readNBytes(LOGGED_BYTES), StandardCharsets.UTF_8)
-                    .replaceAll("\\p{Cntrl}+", " ")
-                    .strip();
-        }
     }
 }

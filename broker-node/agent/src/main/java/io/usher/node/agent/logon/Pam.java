@@ -1,17 +1,15 @@
 package io.usher.node.agent.logon;
 
 import com.google.common.io.Resources;
+import io.usher.node.process.ChildProcess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,16 +94,12 @@ final class Pam implements Passwords {
     /** Returns empty if the helper crashed or took too long. */
     private Optional<Result> ask(String account, String password, String newPassword) throws IOException {
         String program = Resources.toString(Resources.getResource(Pam.class, "pam_helper.py"), StandardCharsets.UTF_8);
-        Process helper = new ProcessBuilder(PYTHON.toString(), "-I", "-S", "-c", program)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try {
-            try (OutputStream request = helper.getOutputStream()) {
-                request.write(String.join(
-                                "\0", folder.map(Path::toString).orElse(""), service, account, password, newPassword)
-                        .getBytes(StandardCharsets.UTF_8));
-            }
-            if (!helper.waitFor(timeLimit.toMillis(), TimeUnit.MILLISECONDS)) {
+        ProcessBuilder python = new ProcessBuilder(PYTHON.toString(), "-I", "-S", "-c", program)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        try (ChildProcess helper = ChildProcess.start(python)) {
+            helper.sendInput(
+                    String.join("\0", folder.map(Path::toString).orElse(""), service, account, password, newPassword));
+            if (!helper.awaitExit(timeLimit)) {
                 LOG.warn(
                         "PAM service {} gave no answer about account={} within {} s",
                         service,
@@ -117,29 +111,19 @@ final class Pam implements Passwords {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("stopped waiting for PAM");
-        } finally {
-            end(helper);
         }
     }
 
-    private Optional<Result> result(Process ended, String account) throws IOException {
-        // Not up to the end of the stream, which a child of a module may hold open.
-        int bytes = Math.min(ended.getInputStream().available(), MAX_RESULT_BYTES);
-        Matcher result = RESULT.matcher(new String(ended.getInputStream().readNBytes(bytes), StandardCharsets.UTF_8));
-        if (ended.exitValue() != 0 || !result.matches()) {
+    private Optional<Result> result(ChildProcess ended, String account) throws IOException {
+        Matcher result = RESULT.matcher(ended.availableOutput(MAX_RESULT_BYTES));
+        if (ended.exitStatus() != 0 || !result.matches()) {
             LOG.warn(
                     "PAM service {} crashed with status {} while it checked account={}",
                     service,
-                    ended.exitValue(),
+                    ended.exitStatus(),
                     account);
             return Optional.empty();
         }
         return Optional.of(new Result(Integer.parseInt(result.group(1)), result.group(2)));
-    }
-
-    private static void end(Process helper) {
-        List<ProcessHandle> children = helper.isAlive() ? helper.descendants().toList() : List.of();
-        helper.destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -2,19 +2,17 @@ package io.usher.node.agent.session;
 
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
+import io.usher.node.process.ChildProcess;
+import io.usher.node.process.OutputFile;
 import io.usher.node.process.ProgramErrors;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -28,53 +26,9 @@ public final class BoundedCommand {
     private static final int MAXIMUM_UNREAD_BYTES = 1 << 20;
     /** Space that has to be left on the disk for the output: as much as programs usually write at once. */
     private static final int ROOM_BYTES = 64 << 10;
-    /** Interval of the checks for too much output. */
-    private static final long LOOK_MILLIS = 50;
 
     private final Duration timeLimit;
     private final int maximumOutputBytes;
-
-    /**
-     * The file for a program's output. Not a pipe: a process that the program leaves running may hold one forever, and
-     * would end when it writes to one that is not read.
-     */
-    private record Printed(Path file) implements Closeable {
-
-        static Printed open() throws IOException {
-            return new Printed(Files.createTempFile("usher-", ".printed"));
-        }
-
-        Redirect redirect() {
-            return Redirect.to(file.toFile());
-        }
-
-        long size() throws IOException {
-            return Files.size(file);
-        }
-
-        byte[] bytes(int maximumBytes) throws IOException {
-            try (InputStream in = Files.newInputStream(file)) {
-                return in.readNBytes(maximumBytes);
-            }
-        }
-
-        String text(int maximumBytes) throws IOException {
-            return new String(bytes(maximumBytes), StandardCharsets.UTF_8);
-        }
-
-        /**
-         * Fails if a full disk may have truncated the output: not every program notices. Called when the text has been
-         * read, since it writes there too.
-         */
-        void requireRoom() throws IOException {
-            Files.write(file, new byte[ROOM_BYTES], StandardOpenOption.APPEND);
-        }
-
-        @Override
-        public void close() throws IOException {
-            Files.deleteIfExists(file);
-        }
-    }
 
     /** Creates a runner for programs whose output is read. */
     public BoundedCommand(Duration timeLimit, int maximumOutputBytes) {
@@ -115,10 +69,11 @@ public final class BoundedCommand {
 
     /** The same as {@link #run(List)} for a program whose output is not text. */
     public byte[] print(List<String> command) throws SessionSourceException {
-        try (Printed output = Printed.open()) {
+        try (OutputFile output = OutputFile.create()) {
             run(new ProcessBuilder(command).redirectOutput(output.redirect()), List.of(output));
             byte[] bytes = output.bytes(maximumOutputBytes);
-            output.requireRoom();
+            // Fails if a full disk may have truncated the output: not every program notices.
+            Files.write(output.path(), new byte[ROOM_BYTES], StandardOpenOption.APPEND);
             return bytes;
         } catch (IOException e) {
             throw unusable(command, e);
@@ -144,7 +99,7 @@ public final class BoundedCommand {
      * @throws SessionSourceException if it could not be started, was too slow, or printed too much
      */
     public Optional<String> failureOf(List<String> command) throws SessionSourceException {
-        try (Printed output = Printed.open()) {
+        try (OutputFile output = OutputFile.create()) {
             int status = exitStatus(
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.redirect()),
                     List.of(output));
@@ -163,9 +118,9 @@ public final class BoundedCommand {
                 cause);
     }
 
-    private void run(ProcessBuilder program, List<Printed> answer) throws SessionSourceException, IOException {
+    private void run(ProcessBuilder program, List<OutputFile> answer) throws SessionSourceException, IOException {
         String name = program.command().get(0);
-        try (Printed errors = Printed.open()) {
+        try (OutputFile errors = OutputFile.create()) {
             int status = exitStatus(
                     program.redirectError(errors.redirect()),
                     Stream.concat(answer.stream(), Stream.of(errors)).toList());
@@ -178,40 +133,23 @@ public final class BoundedCommand {
         }
     }
 
-    private int exitStatus(ProcessBuilder program, List<Printed> printed) throws SessionSourceException, IOException {
-        Process process = program.start();
-        try {
-            process.getOutputStream().close();
-            await(program.command().get(0), process, printed);
-        } finally {
-            kill(process);
-        }
-        return process.exitValue();
-    }
-
-    private void await(String name, Process process, List<Printed> printed) throws SessionSourceException, IOException {
-        long deadline = System.nanoTime() + timeLimit.toNanos();
-        boolean ended = false;
-        while (!ended) {
-            ended = endsSoon(name, process);
-            for (Printed file : printed) {
-                if (file.size() > maximumOutputBytes) {
-                    throw new SessionSourceException(
-                            SessionSourceException.Kind.TOO_LARGE,
-                            "expected at most " + maximumOutputBytes + " bytes from " + name + ", found more");
-                }
+    private int exitStatus(ProcessBuilder program, List<OutputFile> printed)
+            throws SessionSourceException, IOException {
+        String name = program.command().get(0);
+        try (ChildProcess process = ChildProcess.start(program)) {
+            process.stdin().close();
+            boolean exited = process.awaitExit(timeLimit, () -> isTooLarge(printed));
+            if (isTooLarge(printed)) {
+                throw new SessionSourceException(
+                        SessionSourceException.Kind.TOO_LARGE,
+                        "expected at most " + maximumOutputBytes + " bytes from " + name + ", found more");
             }
-            if (!ended && System.nanoTime() - deadline >= 0) {
+            if (!exited) {
                 throw new SessionSourceException(
                         SessionSourceException.Kind.TIMEOUT,
                         "expected " + name + " to end within " + timeLimit.toMillis() + " ms; it was stopped");
             }
-        }
-    }
-
-    private static boolean endsSoon(String name, Process process) throws SessionSourceException {
-        try {
-            return process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            return process.exitStatus();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SessionSourceException(
@@ -219,8 +157,12 @@ public final class BoundedCommand {
         }
     }
 
-    private static void kill(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+    private boolean isTooLarge(List<OutputFile> printed) throws IOException {
+        for (OutputFile file : printed) {
+            if (file.size() > maximumOutputBytes) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -1,14 +1,12 @@
 package io.usher.node.agent.session;
 
+import io.usher.node.process.ChildProcess;
 import io.usher.node.process.ProgramErrors;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Shows messages in windows on X displays, by running the installation's {@code show-message} as the user who owns the
@@ -54,13 +52,11 @@ final class DesktopMessages {
         command.addAll(List.of(
                 "sh", "-c", SCRIPT, "sh", Long.toString(message.lifetime().toSeconds()), program.toString()));
         try {
-            Process window = new ProcessBuilder(command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try (OutputStream input = window.getOutputStream()) {
-                input.write((message.title() + "\n" + message.text()).getBytes(StandardCharsets.UTF_8));
-            }
-            if (window.waitFor(failureTimeout.toMillis(), TimeUnit.MILLISECONDS) && window.exitValue() != 0) {
+            // Not closed: the window stays until the user closes it or its lifetime ends.
+            ChildProcess window =
+                    ChildProcess.start(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            window.sendInput(message.title() + "\n" + message.text());
+            if (window.awaitExit(failureTimeout) && window.exitStatus() != 0) {
                 requireClosedByUser(window);
             }
         } catch (IOException e) {
@@ -76,14 +72,12 @@ final class DesktopMessages {
     }
 
     /** Message programs exit with 1 both when the window is closed and when they fail; only a failure has a reason. */
-    private static void requireClosedByUser(Process window) throws IOException, SessionSourceException {
-        // A process of the user may keep the pipe open.
-        int length = Math.min(window.getErrorStream().available(), MAXIMUM_ERROR_BYTES);
-        String said = new String(window.getErrorStream().readNBytes(length), StandardCharsets.UTF_8);
-        if (window.exitValue() != 1 || !said.isBlank()) {
+    private static void requireClosedByUser(ChildProcess window) throws IOException, SessionSourceException {
+        String said = window.availableErrors(MAXIMUM_ERROR_BYTES);
+        if (window.exitStatus() != 1 || !said.isBlank()) {
             throw new SessionSourceException(
                     SessionSourceException.Kind.FAILED,
-                    "could not show the message (exit code " + window.exitValue() + "): " + said.strip());
+                    "could not show the message (exit code " + window.exitStatus() + "): " + said.strip());
         }
     }
 }

@@ -8,6 +8,7 @@ import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import io.usher.core.model.security.UserName;
 import io.usher.node.files.AtomicFile;
+import io.usher.node.process.ChildProcess;
 import io.usher.proto.v1.ShadowQuestion;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -40,11 +41,11 @@ final class SharingProcess implements Closeable {
     /** The part of the directory that belongs to the user. */
     private static final String OWN = "user";
 
-    private final Process process;
+    private final ChildProcess process;
     private final Path directory;
     private final UserPrincipal owner;
 
-    private SharingProcess(Process process, Path directory, UserPrincipal owner) {
+    private SharingProcess(ChildProcess process, Path directory, UserPrincipal owner) {
         this.process = process;
         this.directory = directory;
         this.owner = owner;
@@ -62,8 +63,7 @@ final class SharingProcess implements Closeable {
             List<String> command = new ArrayList<>(program);
             command.add(question.getRequest().getControl() ? "control" : "view");
             command.addAll(List.of(own.toString(), Long.toString(TIME_TO_ANSWER.toSeconds())));
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            ChildProcess process = ChildProcess.start(new ProcessBuilder(command).redirectErrorStream(true));
             tellName(process, question.getHelper());
             return new SharingProcess(process, directory, owner);
         } catch (IOException e) {
@@ -73,10 +73,10 @@ final class SharingProcess implements Closeable {
     }
 
     /** Not as an argument, which Java would encode as the agent's locale says. */
-    private static void tellName(Process process, String helper) {
+    private static void tellName(ChildProcess process, String helper) {
         try {
-            process.getOutputStream().write((helper + "\n").getBytes(UTF_8));
-            process.getOutputStream().flush();
+            process.stdin().write((helper + "\n").getBytes(UTF_8));
+            process.stdin().flush();
         } catch (IOException e) {
             LOG.debug("share-screen has ended already, and its output says why", e);
         }
@@ -84,7 +84,7 @@ final class SharingProcess implements Closeable {
 
     /** Waits for the first line that the program prints; empty if it ends without one. */
     String readOutcome() throws IOException {
-        var output = new InputStreamReader(ByteStreams.limit(process.getInputStream(), MAX_OUTPUT_BYTES), UTF_8);
+        var output = new InputStreamReader(ByteStreams.limit(process.stdout(), MAX_OUTPUT_BYTES), UTF_8);
         return CharMatcher.javaIsoControl()
                 .removeFrom(Objects.requireNonNullElse(new BufferedReader(output).readLine(), ""));
     }
@@ -105,11 +105,7 @@ final class SharingProcess implements Closeable {
 
     /** Waits until the screen has another size. Returns false if the program ends, or prints anything else. */
     boolean awaitResize() throws IOException {
-        return Arrays.equals(process.getInputStream().readNBytes(RESIZED.length), RESIZED);
-    }
-
-    private void awaitExit() {
-        process.onExit().join();
+        return Arrays.equals(process.stdout().readNBytes(RESIZED.length), RESIZED);
     }
 
     /** Asks the program to end, and kills it and its children if it does not. Does not block. */
@@ -117,7 +113,7 @@ final class SharingProcess implements Closeable {
         CompletableFuture.delayedExecutor(TIME_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(this::kill);
         try {
-            process.getOutputStream().close();
+            process.stdin().close();
         } catch (IOException e) {
             LOG.debug("share-screen has ended already", e);
         }
@@ -125,15 +121,14 @@ final class SharingProcess implements Closeable {
 
     private void kill() {
         if (process.isAlive()) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            process.close();
         }
     }
 
     @Override
     public void close() throws IOException {
         stop();
-        awaitExit();
+        process.awaitExit();
         MoreFiles.deleteRecursively(directory);
     }
 }
