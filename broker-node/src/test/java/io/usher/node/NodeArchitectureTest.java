@@ -21,6 +21,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.usher.node.files.AtomicFile;
 import io.usher.node.process.ChildProcess;
+import io.usher.node.web.OutboundHttp;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -248,6 +249,21 @@ class NodeArchitectureTest {
             .should()
             .callMethodWhere(target(rawReturnType(Process.class)))
             .because("a program can hang, print without end, or leave children behind that hold its pipes");
+
+    @ArchTest
+    static final ArchRule httpRequestsUseOneClient = noClasses()
+            .that()
+            .doNotBelongToAnyOf(OutboundHttp.class)
+            // acme4j accepts only the JDK's client.
+            .and()
+            .resideOutsideOfPackage("io.usher.node.gateway.acme")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.hc..")
+            .orShould()
+            .dependOnClassesThat()
+            .haveSimpleName("HttpClient")
+            .because("OutboundHttp limits time and size, and tries every address of a host");
 
     @ArchTest
     static final ArchRule onlyProgramsExit = noClasses()
