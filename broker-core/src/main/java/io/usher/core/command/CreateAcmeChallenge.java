@@ -1,7 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.security.AcmeChallenge;
+import io.usher.core.model.gateway.AcmeChallenge;
 import io.usher.core.model.security.JoinToken;
 
 /**

@@ -12,6 +12,8 @@ import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.CredentialDecider;
 import io.usher.core.decide.enrollment.RenewalDecider;
 import io.usher.core.decide.factor.SecondFactorDecider;
+import io.usher.core.decide.gateway.AcmeDecider;
+import io.usher.core.decide.gateway.GatewayDecider;
 import io.usher.core.decide.health.HealthDecider;
 import io.usher.core.decide.power.PowerDecider;
 import io.usher.core.model.broker.FeatureLevel;

@@ -191,7 +191,7 @@ public final class NotificationDecider {
                         .count();
             case STOPPED_SCHEDULES -> (int) usage.stoppedSchedules();
             case DOWN_GATEWAYS, EXPIRING_GATEWAYS ->
-                (int) view.security().gateways().stream()
+                (int) view.gateways().all().stream()
                         .filter(gateway -> condition.measure().counts(gateway, now))
                         .count();
         };

@@ -1,5 +1,6 @@
 package io.usher.core.decide;
 
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostCounter;
 import io.usher.core.model.host.Load;
@@ -7,7 +8,6 @@ import io.usher.core.model.pool.CustomCounter;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.SeatCost;
 import io.usher.core.model.pool.SeatCost.CounterCost;
-import io.usher.core.model.session.ScoreTerms;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
 import java.util.ArrayList;

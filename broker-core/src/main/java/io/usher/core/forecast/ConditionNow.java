@@ -34,7 +34,7 @@ public record ConditionNow(int found, List<Host> hosts, List<GatewayId> gateways
             return new ConditionNow(
                     found,
                     List.of(),
-                    view.security().gateways().stream()
+                    view.gateways().all().stream()
                             .filter(gateway -> condition.measure().counts(gateway, view.now()))
                             .map(Gateway::id)
                             .limit(MAX_NAMES)

@@ -1,8 +1,8 @@
 package io.usher.core.forecast;
 
 import io.usher.core.command.RefusalReason;
-import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.DecisionRule;
+import io.usher.core.model.decision.Decision;
+import io.usher.core.model.decision.DecisionRule;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.pool.PoolSettings;
-import io.usher.core.model.session.ScoreTerms;
 
 /**
  * Prefers the host with the fewest taken seats, as Azure Virtual Desktop defines it: the number counts, neither the

@@ -1,15 +1,15 @@
 package io.usher.core.placement;
 
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.ScoreTerms;
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.health.HealthState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.ScoreTerms;
-import io.usher.core.model.session.Verdict;
 
 /** Evaluates a host of a pool: filter, then score. */
 public final class HostEvaluation {

@@ -1,10 +1,10 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.PoolSettings;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.ScoreTerms;
 import java.util.List;
 import java.util.Optional;
 

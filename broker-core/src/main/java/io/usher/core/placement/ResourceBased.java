@@ -1,11 +1,11 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.host.HostCounter;
 import io.usher.core.model.pool.CounterWeights;
 import io.usher.core.model.pool.Counters;
 import io.usher.core.model.pool.CustomCounter;
 import io.usher.core.model.pool.PoolSettings;
-import io.usher.core.model.session.ScoreTerms;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.host.HostCounter;
 import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.SettledLoad;
 import io.usher.core.model.host.SettledLoad.CounterLoad;
 import io.usher.core.model.pool.CustomCounter;
-import io.usher.core.model.session.ScoreTerms;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -1,10 +1,10 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.ScoreTerms;
+import io.usher.core.model.decision.Verdict;
+import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.ScoreTerms;
-import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.VerdictCount;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;

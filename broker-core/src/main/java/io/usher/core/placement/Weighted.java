@@ -1,7 +1,7 @@
 package io.usher.core.placement;
 
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.pool.PoolSettings;
-import io.usher.core.model.session.ScoreTerms;
 
 /**
  * Prefers the host with the fewest taken seats divided by its weight, with this session added: the divisor method of

@@ -1,8 +1,8 @@
 package io.usher.core.state;
 
-import io.usher.core.model.security.AuditChange;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.state.encoding.CanonicalEncoder;
 import java.util.ArrayDeque;
 import java.util.Collection;

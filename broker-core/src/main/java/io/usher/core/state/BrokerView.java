@@ -11,6 +11,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.decision.Decision;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.host.Host;
@@ -36,9 +37,9 @@ import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Decision;
 import io.usher.core.placement.Ranking;
 import io.usher.core.state.answer.RememberedAnswer;
+import io.usher.core.state.gateway.GatewayView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -143,6 +144,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
     /** The role table. May be kept. */
     default RoleTable roles() {
         return security().roles();
+    }
+
+    /** Live view of the gateways and their ACME challenges. */
+    default GatewayView gateways() {
+        return stored().gateways;
     }
 
     /** Live view of the notification rules, and of the latest notifications. */

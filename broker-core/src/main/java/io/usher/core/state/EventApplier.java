@@ -206,7 +206,7 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(GatewayEvent event) {
-        state.security.apply(event);
+        state.gateways.apply(event);
     }
 
     @Override

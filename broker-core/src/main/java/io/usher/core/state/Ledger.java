@@ -3,8 +3,8 @@ package io.usher.core.state;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.answer.RememberedAnswer;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +26,7 @@ public final class Ledger {
         image.site().ifPresent(state::putSite);
         image.brokers().forEach(broker -> state.brokers.put(broker.id(), broker));
         state.security.restore(image.security());
+        state.gateways.restore(image.security().gateways(), image.security().acmeChallenges());
         image.pools().forEach(pool -> {
             state.pools.put(pool.id(), pool);
             state.bindings.poolChanged(pool.id());

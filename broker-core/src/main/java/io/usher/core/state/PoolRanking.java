@@ -1,6 +1,9 @@
 package io.usher.core.state;
 
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.Verdict;
+import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.health.PoolHealth;
 import io.usher.core.model.host.EffectiveHostPolicy;
 import io.usher.core.model.host.Host;
@@ -9,9 +12,6 @@ import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.SeatCost;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Candidate;
 import io.usher.core.placement.HostEvaluation;
 import io.usher.core.placement.Ranking;

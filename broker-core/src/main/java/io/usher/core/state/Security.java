@@ -1,21 +1,14 @@
 package io.usher.core.state;
 
 import io.usher.core.event.AccountsLinked;
-import io.usher.core.event.AcmeChallengeCreated;
-import io.usher.core.event.AcmeChallengeRemoved;
 import io.usher.core.event.BrowserForgotten;
 import io.usher.core.event.BrowserLearned;
 import io.usher.core.event.Event;
-import io.usher.core.event.GatewayChanged;
-import io.usher.core.event.GatewayRemoved;
 import io.usher.core.event.SignInChanged;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.gateway.Gateway;
-import io.usher.core.model.gateway.GatewayId;
-import io.usher.core.model.security.AcmeChallenge;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
@@ -26,6 +19,7 @@ import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.state.factor.FactorTables;
 import io.usher.core.state.factor.FactorView;
+import io.usher.core.state.gateway.GatewayView;
 import io.usher.core.state.table.EnrollmentTable;
 import io.usher.core.state.table.Enrollments;
 import io.usher.core.state.table.RotationTable;
@@ -51,13 +45,9 @@ final class Security implements SecurityView {
     private final UserTable<LinkedAccount> linkedAccounts = new UserTable<>();
     final EnrollmentTable enrollments = new EnrollmentTable();
     final RotationTable rotations = new RotationTable();
-    private final SortedMap<String, AcmeChallenge> acmeChallenges = new TreeMap<>();
-    private final SortedMap<GatewayId, Gateway> gateways = new TreeMap<>();
     final FactorTables factors = new FactorTables();
 
     void restore(SecurityImage image) {
-        image.acmeChallenges().forEach(challenge -> acmeChallenges.put(challenge.name(), challenge));
-        image.gateways().forEach(gateway -> gateways.put(gateway.id(), gateway));
         roles = new RoleTable(image.roles(), image.revoked(), image.credentials(), roles.strict());
         joinTokens.clear();
         image.joinTokens().forEach(this::put);
@@ -71,7 +61,8 @@ final class Security implements SecurityView {
         trail.restore(image.audit(), image.forgotten());
     }
 
-    SecurityImage image() {
+    /** The image includes the gateways, because its layout is part of the state digest. */
+    SecurityImage image(GatewayView gateways) {
         return new SecurityImage(
                 roles.grants(),
                 List.copyOf(trail.entries()),
@@ -84,8 +75,8 @@ final class Security implements SecurityView {
                 List.copyOf(linkedAccounts.all()),
                 enrollments.all(),
                 roles.credentials(),
-                List.copyOf(acmeChallenges.values()),
-                List.copyOf(gateways.values()),
+                List.copyOf(gateways.acmeChallenges()),
+                List.copyOf(gateways.all()),
                 factors.image(),
                 rotations.image());
     }
@@ -122,18 +113,6 @@ final class Security implements SecurityView {
         } else if (event instanceof AccountsLinked e) {
             e.removed().forEach(linkedAccounts::remove);
             e.added().ifPresent(linkedAccounts::put);
-        }
-    }
-
-    void apply(Event.GatewayEvent event) {
-        if (event instanceof GatewayChanged e) {
-            gateways.put(e.gateway().id(), e.gateway());
-        } else if (event instanceof GatewayRemoved e) {
-            gateways.remove(e.gateway());
-        } else if (event instanceof AcmeChallengeCreated e) {
-            acmeChallenges.put(e.challenge().name(), e.challenge());
-        } else if (event instanceof AcmeChallengeRemoved e) {
-            acmeChallenges.remove(e.name());
         }
     }
 
@@ -202,26 +181,6 @@ final class Security implements SecurityView {
     @Override
     public UserRecords<KnownGroups> knownGroups() {
         return knownGroups;
-    }
-
-    @Override
-    public Collection<AcmeChallenge> acmeChallenges() {
-        return acmeChallenges.values();
-    }
-
-    @Override
-    public Optional<AcmeChallenge> acmeChallenge(String name) {
-        return Optional.ofNullable(acmeChallenges.get(name));
-    }
-
-    @Override
-    public Collection<Gateway> gateways() {
-        return gateways.values();
-    }
-
-    @Override
-    public Optional<Gateway> gateway(GatewayId id) {
-        return Optional.ofNullable(gateways.get(id));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.usher.core.state;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
+import io.usher.core.model.gateway.AcmeChallenge;
 import io.usher.core.model.gateway.Gateway;
-import io.usher.core.model.security.AcmeChallenge;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The role table, the join tokens, the sign-ins and the audit trail.
+ * The role table, the join tokens, the sign-ins and the audit trail. Gateways and ACME challenges are stored here, too:
+ * moving them would change the state digest.
  *
  * @param roles the role table, in order of identity and role
  * @param audit the latest changes of accountable people, in order of position

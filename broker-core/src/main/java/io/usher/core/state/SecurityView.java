@@ -1,11 +1,8 @@
 package io.usher.core.state;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.gateway.Gateway;
-import io.usher.core.model.gateway.GatewayId;
-import io.usher.core.model.security.AcmeChallenge;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
@@ -51,18 +48,6 @@ public interface SecurityView {
 
     /** The accounts at OpenID Connect providers to which user names belong. */
     UserRecords<LinkedAccount> linkedAccounts();
-
-    /** Live view of the ACME challenges, in order of name; some may have expired. */
-    Collection<AcmeChallenge> acmeChallenges();
-
-    /** The ACME challenge of a name; it may have expired. */
-    Optional<AcmeChallenge> acmeChallenge(String name);
-
-    /** Live view of the gateways, in order of name. */
-    Collection<Gateway> gateways();
-
-    /** A gateway that has registered. */
-    Optional<Gateway> gateway(GatewayId id);
 
     /** The second factors of users and sign-ins. */
     FactorView secondFactors();

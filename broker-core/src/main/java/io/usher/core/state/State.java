@@ -24,6 +24,7 @@ import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.answer.AnswerWindow;
+import io.usher.core.state.gateway.GatewayTables;
 import io.usher.core.state.table.Timers;
 import io.usher.core.state.table.UsageTable;
 import java.util.ArrayDeque;
@@ -56,6 +57,7 @@ public final class State implements BrokerView {
     final Rankings rankings = new Rankings(hosts, sessions, bindings);
     final Actions actions = new Actions(Limits.SETTLED_ACTIONS);
     final Security security = new Security();
+    final GatewayTables gateways = new GatewayTables();
     final Notifications notifications = new Notifications();
     final UsageTable usage = new UsageTable();
     // When unattended sessions are to be logged off: follows from them, resources and settings of hosts.

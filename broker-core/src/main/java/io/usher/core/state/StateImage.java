@@ -3,10 +3,12 @@ package io.usher.core.state;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.decision.Decision;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
@@ -19,8 +21,6 @@ import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.session.Decision;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.answer.RememberedAnswer;
@@ -152,7 +152,7 @@ public record StateImage(
                 state.now(),
                 state.site(),
                 List.copyOf(state.brokers.values()),
-                state.security.image(),
+                state.security.image(state.gateways),
                 List.copyOf(state.pools.values()),
                 List.copyOf(state.resources.values()),
                 List.copyOf(state.folders.values()),

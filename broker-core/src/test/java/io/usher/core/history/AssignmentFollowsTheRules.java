@@ -9,7 +9,7 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event.QueueLeft;
-import io.usher.core.model.session.DecisionRule;
+import io.usher.core.model.decision.DecisionRule;
 import java.util.List;
 
 /** Every assignment comes out as an independent, naive model of the design says. */

@@ -6,7 +6,7 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.StoredNames;
-import io.usher.core.model.security.AuditEntry;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.state.Limits;
 import io.usher.core.state.SecurityImage;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.usher.core.history;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.LogonHistory;
@@ -12,7 +13,6 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.usher.core.history;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.BalancingMethod;
@@ -11,7 +12,6 @@ import io.usher.core.model.resource.LabelPolicy;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
-import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.usher.core.history;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostCapabilities;
@@ -17,7 +18,6 @@ import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.model.session.TicketLaunch;
 import io.usher.core.model.session.TrackedLaunches;
-import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.usher.core.history;
 
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostCounter;
 import io.usher.core.model.host.HostId;
@@ -19,7 +20,6 @@ import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Verdict;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.StateImage.Cursor;
 import java.util.ArrayList;

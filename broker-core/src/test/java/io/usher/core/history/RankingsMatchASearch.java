@@ -3,12 +3,12 @@ package io.usher.core.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.history.NaivePlacement.Found;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.Pool;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Ranking;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.event.Event.DecisionRecorded;
+import io.usher.core.model.decision.DecisionRule;
 import io.usher.core.model.resource.FilterFinding;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
-import io.usher.core.model.session.DecisionRule;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.security.AuditChange;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.usher.core.decide.assignment;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.decision.Decision;
+import io.usher.core.model.decision.DecisionRule;
+import io.usher.core.model.decision.Refused;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.DecisionRule;
 import io.usher.core.model.session.QueueEntry;
-import io.usher.core.model.session.Refused;
 import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;

@@ -1,19 +1,19 @@
 package io.usher.core.decide.assignment;
 
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.Decision;
+import io.usher.core.model.decision.LimitFinding;
+import io.usher.core.model.decision.PoolFinding;
+import io.usher.core.model.decision.Verdict;
+import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.LimitFinding;
-import io.usher.core.model.session.PoolFinding;
 import io.usher.core.model.session.QueueEntry;
-import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.VerdictCount;
 import io.usher.core.placement.Placement;
 import io.usher.core.placement.Ranking;
 import io.usher.core.placement.UserRanking;

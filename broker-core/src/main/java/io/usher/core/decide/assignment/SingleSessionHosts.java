@@ -1,5 +1,6 @@
 package io.usher.core.decide.assignment;
 
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
@@ -11,7 +12,6 @@ import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionRequest;
 import io.usher.core.model.session.SessionState;
-import io.usher.core.model.session.Verdict;
 import io.usher.core.placement.Ranking;
 import io.usher.core.placement.UserRanking;
 import io.usher.core.state.BrokerView;

@@ -1,11 +1,11 @@
 package io.usher.core.decide.assignment;
 
+import io.usher.core.model.decision.LimitFinding;
+import io.usher.core.model.decision.LimitKind;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceLimit;
 import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.LimitFinding;
-import io.usher.core.model.session.LimitKind;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.UserLimit;
 import io.usher.core.state.BrokerView;

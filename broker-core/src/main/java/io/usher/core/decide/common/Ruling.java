@@ -5,7 +5,7 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
-import io.usher.core.model.security.AuditEntry;
+import io.usher.core.model.audit.AuditEntry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.Authorship;
 import io.usher.core.model.host.Registration;
-import io.usher.core.model.security.Authorship;
 import java.util.Optional;
 
 /**

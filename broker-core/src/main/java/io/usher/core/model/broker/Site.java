@@ -5,9 +5,9 @@ import static java.util.function.Predicate.not;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.pool.Pool;
-import io.usher.core.model.security.Former;
 import io.usher.core.model.security.SecuritySettings;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-/** The gateways of a site, as they report themselves. */
+/** The gateways of a site, as they report themselves, and their ACME challenges. */
 @NullMarked
 package io.usher.core.model.gateway;
 

@@ -2,8 +2,8 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.security.Former;
 
 /**
  * The binding of a host to its owner. A host has at most one owner, and an owner at most one host of a pool. It

@@ -3,10 +3,10 @@ package io.usher.core.model.host;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.resource.Route;
-import io.usher.core.model.security.Former;
 import java.util.List;
 import java.util.Optional;
 

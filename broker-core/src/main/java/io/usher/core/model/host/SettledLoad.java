@@ -2,8 +2,8 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
+import io.usher.core.model.decision.ScoreTerms;
 import io.usher.core.model.pool.CustomCounter;
-import io.usher.core.model.session.ScoreTerms;
 import java.util.List;
 import java.util.OptionalLong;
 

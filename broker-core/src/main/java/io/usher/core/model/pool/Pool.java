@@ -3,7 +3,7 @@ package io.usher.core.model.pool;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.security.Former;
+import io.usher.core.model.audit.Former;
 import java.util.Optional;
 
 /**

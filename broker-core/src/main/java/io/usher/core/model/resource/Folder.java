@@ -1,7 +1,7 @@
 package io.usher.core.model.resource;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.security.Former;
+import io.usher.core.model.audit.Former;
 
 /**
  * A folder of resources and other folders. Its content has the folder's state unless its own is stricter, and is

@@ -1,7 +1,7 @@
 package io.usher.core.model.resource;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.security.Former;
+import io.usher.core.model.audit.Former;
 
 /**
  * A published desktop or application.

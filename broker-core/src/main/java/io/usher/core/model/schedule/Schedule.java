@@ -2,9 +2,9 @@ package io.usher.core.model.schedule;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.Host;
-import io.usher.core.model.security.Former;
 import java.util.List;
 
 /**

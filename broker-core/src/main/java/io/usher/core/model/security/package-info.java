@@ -1,4 +1,4 @@
-/** Users, groups and roles, and the audit trail. */
+/** Users, groups and roles, and how people, machines and programs authenticate. */
 @NullMarked
 package io.usher.core.model.security;
 

@@ -1,4 +1,4 @@
-/** Sessions, the decisions that led to them, and the queue. */
+/** Sessions, their tickets and launches, and the queue. */
 @NullMarked
 package io.usher.core.model.session;
 

@@ -4,7 +4,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
-import io.usher.core.model.security.AuditEntry;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.state.BrokerView;
 import java.util.List;
 

@@ -5,9 +5,9 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.Reply;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.model.broker.Site;
-import io.usher.core.model.gateway.Gateway;
-import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.Notification;
@@ -21,9 +21,6 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
-import io.usher.core.model.security.AcmeChallenge;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
@@ -33,12 +30,12 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
-import io.usher.core.state.AuditWriter;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.NotificationView;
 import io.usher.core.state.SecurityView;
 import io.usher.core.state.State;
 import io.usher.core.state.StateImage;
+import io.usher.core.state.audit.AuditWriter;
 import io.usher.core.state.factor.FactorView;
 import io.usher.core.state.table.Enrollments;
 import io.usher.core.state.table.Rotations;
@@ -305,26 +302,6 @@ final class ProvisionalView implements Draft {
         @Override
         public UserRecords<KnownGroups> knownGroups() {
             return before.knownGroups();
-        }
-
-        @Override
-        public Collection<AcmeChallenge> acmeChallenges() {
-            return before.acmeChallenges();
-        }
-
-        @Override
-        public Optional<AcmeChallenge> acmeChallenge(String name) {
-            return before.acmeChallenge(name);
-        }
-
-        @Override
-        public Collection<Gateway> gateways() {
-            return before.gateways();
-        }
-
-        @Override
-        public Optional<Gateway> gateway(GatewayId id) {
-            return before.gateway(id);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.usher.core.state.table;
 
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.Verdict;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.Verdict;
 
 /**
  * A host in the ranking of its pool. Its score and its number are fields of the object itself: comparing two places

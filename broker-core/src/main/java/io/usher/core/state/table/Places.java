@@ -1,7 +1,7 @@
 package io.usher.core.state.table;
 
+import io.usher.core.model.decision.CandidateVerdict;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.session.CandidateVerdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;

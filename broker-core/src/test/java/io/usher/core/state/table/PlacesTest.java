@@ -2,10 +2,10 @@ package io.usher.core.state.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.ScoreTerms;
+import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.session.CandidateVerdict;
-import io.usher.core.model.session.ScoreTerms;
-import io.usher.core.model.session.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;

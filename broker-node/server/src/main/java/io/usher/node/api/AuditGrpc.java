@@ -1,8 +1,8 @@
 package io.usher.node.api;
 
 import io.grpc.stub.StreamObserver;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.AuditForgotten;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;

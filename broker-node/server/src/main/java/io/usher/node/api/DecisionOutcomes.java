@@ -1,7 +1,7 @@
 package io.usher.node.api;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.session.Decision;
+import io.usher.core.model.decision.Decision;
 import io.usher.core.model.session.LaunchFailure;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;

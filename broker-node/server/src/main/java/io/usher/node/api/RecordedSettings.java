@@ -1,13 +1,13 @@
 package io.usher.node.api;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.security.AuditChange;
-import io.usher.core.model.security.AuditEntry;
 import io.usher.core.state.BrokerView;
 import java.util.List;
 import java.util.Optional;

@@ -23,7 +23,7 @@ final class OverdueGateways implements Reviewer.Due {
         if (clock.nanoTime() - started < Gateway.TIMEOUT.toNanos()) {
             return List.of();
         }
-        return view.security().gateways().stream()
+        return view.gateways().all().stream()
                 .filter(gateway -> gateway.isOverdue(now))
                 .map(gateway -> new MarkGatewayDown(gateway.id()))
                 .toList();

@@ -19,7 +19,7 @@ import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.Reversal;
+import io.usher.core.state.audit.Reversal;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.siteconfig.MachineAccess;

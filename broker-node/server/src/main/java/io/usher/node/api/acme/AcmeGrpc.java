@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.CreateAcmeChallenge;
 import io.usher.core.command.DeleteAcmeChallenge;
-import io.usher.core.model.security.AcmeChallenge;
+import io.usher.core.model.gateway.AcmeChallenge;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.field.FieldChecks;
@@ -78,7 +78,7 @@ public final class AcmeGrpc extends AcmeServiceGrpc.AcmeServiceImplBase {
     private static CompletionStage<ReadResult<Optional<String>>> currentDigest(Call call, String name) {
         return call.read(
                 Freshness.LINEARIZABLE,
-                view -> view.security()
+                view -> view.gateways()
                         .acmeChallenge(name)
                         .filter(challenge -> !challenge.isOver(view.now()))
                         .map(AcmeChallenge::digest));

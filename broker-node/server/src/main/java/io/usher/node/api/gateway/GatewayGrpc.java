@@ -33,7 +33,7 @@ public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase
                 observer,
                 call -> call.read(
                                 request.getConsistency(),
-                                view -> view.security().gateways().stream()
+                                view -> view.gateways().all().stream()
                                         .map(gateway -> GatewayMapping.toProto(gateway, view.now()))
                                         .toList())
                         .thenApply(found -> ListGatewaysResponse.newBuilder()

@@ -22,7 +22,7 @@ final class GatewaySections {
 
     /** Returns the running gateways that take a section from the site. */
     static List<String> followers(BrokerView view, ConfigSection section) {
-        return view.security().gateways().stream()
+        return view.gateways().all().stream()
                 .filter(Gateway::isUp)
                 .filter(gateway -> gateway.profile().sections().stream()
                         .anyMatch(status -> status.section().equals(section.id()) && !status.overridden()))
@@ -32,7 +32,7 @@ final class GatewaySections {
 
     /** Returns the gateways that override a section, and the running ones that cannot apply one. */
     static List<SiteConfigMachine> exceptions(BrokerView view) {
-        return view.security().gateways().stream()
+        return view.gateways().all().stream()
                 .flatMap(gateway -> statuses(view, gateway).stream()
                         .filter(status -> status.overridden()
                                 || (gateway.isUp() && !status.problem().isEmpty()))

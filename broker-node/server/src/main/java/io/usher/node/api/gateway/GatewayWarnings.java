@@ -18,7 +18,7 @@ public final class GatewayWarnings {
     /** Returns one sentence for each problem. */
     public static List<String> of(BrokerView view) {
         List<String> warnings = new ArrayList<>();
-        for (Gateway gateway : view.security().gateways()) {
+        for (Gateway gateway : view.gateways().all()) {
             if (!gateway.isUp()) {
                 String problem =
                         gateway.state() == GatewayState.STOPPED ? " was stopped at " : " has not reported since ";

@@ -30,7 +30,7 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
     public static SharedAddressStatus of(BrokerView view) {
         return new SharedAddressStatus(
                 view.sharedAddress(),
-                view.security().gateways().stream()
+                view.gateways().all().stream()
                         .filter(gateway ->
                                 gateway.isUp() && gateway.profile().virtualIp().isPresent())
                         .toList());

@@ -1,9 +1,9 @@
 package io.usher.node.api.mapping;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.security.AuditChange;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.state.Reversal;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.state.audit.Reversal;
 
 /** Maps entries of the audit log. */
 public final class AuditMapping {

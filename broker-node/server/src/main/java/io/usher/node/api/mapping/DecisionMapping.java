@@ -1,14 +1,14 @@
 package io.usher.node.api.mapping;
 
 import io.usher.core.command.RefusalReason;
+import io.usher.core.model.decision.CandidateVerdict;
+import io.usher.core.model.decision.Decision;
+import io.usher.core.model.decision.PoolFinding;
+import io.usher.core.model.decision.Refused;
+import io.usher.core.model.decision.Verdict;
+import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.security.GroupName;
-import io.usher.core.model.session.CandidateVerdict;
 import io.usher.core.model.session.ClientInfo;
-import io.usher.core.model.session.Decision;
-import io.usher.core.model.session.PoolFinding;
-import io.usher.core.model.session.Refused;
-import io.usher.core.model.session.Verdict;
-import io.usher.core.model.session.VerdictCount;
 import io.usher.proto.v1.ErrorReason;
 
 /** Maps decisions. */

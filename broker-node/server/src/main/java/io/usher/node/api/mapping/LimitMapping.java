@@ -1,8 +1,8 @@
 package io.usher.node.api.mapping;
 
+import io.usher.core.model.decision.LimitFinding;
+import io.usher.core.model.decision.LimitKind;
 import io.usher.core.model.resource.ResourceLimit;
-import io.usher.core.model.session.LimitFinding;
-import io.usher.core.model.session.LimitKind;
 import io.usher.core.model.session.OverLimitPolicy;
 import io.usher.core.model.session.ReconnectMatch;
 import io.usher.core.model.session.UserLimit;

@@ -2,11 +2,11 @@ package io.usher.node.api.membership;
 
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RegisterBroker;
+import io.usher.core.model.audit.Authorship;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.StandbySettings;
-import io.usher.core.model.security.Authorship;
 import io.usher.core.state.Limits;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;

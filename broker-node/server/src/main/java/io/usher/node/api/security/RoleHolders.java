@@ -23,7 +23,7 @@ record RoleHolders(BrokerView view, RoleTable table) {
 
     private boolean isHeld(Role role) {
         return switch (role) {
-            case PORTAL, GATEWAY -> view.security().gateways().stream().anyMatch(gateway -> holds(gateway, role));
+            case PORTAL, GATEWAY -> view.gateways().all().stream().anyMatch(gateway -> holds(gateway, role));
             // Revoking a host's certificate is part of reinstalling it, even if it is the only one.
             case AGENT ->
                 view.hosts().stream()

@@ -4,7 +4,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CreateAcmeChallenge;
 import io.usher.core.command.DeleteAcmeChallenge;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.security.AcmeChallenge;
+import io.usher.core.model.gateway.AcmeChallenge;
 import java.util.List;
 
 /** An ACME challenge and its commands, with no field at its default. */

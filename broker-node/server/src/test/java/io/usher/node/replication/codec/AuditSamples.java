@@ -2,10 +2,10 @@ package io.usher.node.replication.codec;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.security.AuditChange;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.Former;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.security.Role;
 import java.util.List;

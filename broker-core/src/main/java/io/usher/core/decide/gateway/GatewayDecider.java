@@ -1,4 +1,4 @@
-package io.usher.core.decide;
+package io.usher.core.decide.gateway;
 
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.MarkGatewayDown;
@@ -14,28 +14,28 @@ import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayState;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
-import io.usher.core.state.SecurityView;
+import io.usher.core.state.gateway.GatewayView;
 import java.util.Optional;
 
 /** Rules of the list of gateways. It only informs administrators: no assignment depends on it. */
-final class GatewayDecider {
+public final class GatewayDecider {
 
-    static final CommandTable<GatewayDecider> COMMANDS = CommandTable.of(GatewayDecider::new)
+    public static final CommandTable<GatewayDecider> COMMANDS = CommandTable.of(GatewayDecider::new)
             .on(MarkGatewayDown.class, GatewayDecider::markDown)
             .on(RegisterGateway.class, GatewayDecider::register)
             .on(RemoveGateway.class, GatewayDecider::remove);
 
-    private final SecurityView security;
+    private final GatewayView gateways;
     private final LogTime now;
 
     GatewayDecider(BrokerView view, CommandContext context) {
-        this.security = view.security();
+        this.gateways = view.gateways();
         this.now = context.now();
     }
 
     private Ruling register(RegisterGateway command) {
-        Optional<Gateway> before = security.gateway(command.id());
-        if (before.isEmpty() && security.gateways().size() >= Limits.GATEWAYS) {
+        Optional<Gateway> before = gateways.find(command.id());
+        if (before.isEmpty() && gateways.all().size() >= Limits.GATEWAYS) {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "gateways", "bound", Limits.GATEWAYS);
         }
         GatewayState state = command.stopping() ? GatewayState.STOPPED : GatewayState.UP;
@@ -46,7 +46,7 @@ final class GatewayDecider {
     }
 
     private Ruling markDown(MarkGatewayDown command) {
-        return security.gateway(command.id())
+        return gateways.find(command.id())
                 .filter(gateway -> gateway.isOverdue(now))
                 .map(gateway -> Ruling.done(new GatewayChanged(new Gateway(
                         gateway.id(), gateway.profile(), GatewayState.DOWN, gateway.reported(), gateway.reported()))))
@@ -54,7 +54,7 @@ final class GatewayDecider {
     }
 
     private Ruling remove(RemoveGateway command) {
-        Optional<Gateway> gateway = security.gateway(command.id());
+        Optional<Gateway> gateway = gateways.find(command.id());
         if (gateway.isEmpty()) {
             return Ruling.refuse(RefusalReason.GATEWAY_NOT_FOUND, "gateway", command.id());
         }

@@ -1,6 +1,7 @@
-package io.usher.core.model.security;
+package io.usher.core.model.gateway;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.security.JoinToken;
 import java.util.regex.Pattern;
 
 /**

@@ -1,4 +1,4 @@
-package io.usher.core.model.session;
+package io.usher.core.model.decision;
 
 /** The kind of a limit on users. */
 public enum LimitKind {

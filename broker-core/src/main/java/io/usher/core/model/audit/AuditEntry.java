@@ -1,7 +1,8 @@
-package io.usher.core.model.security;
+package io.usher.core.model.audit;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.security.Origin;
 import java.util.List;
 import java.util.Optional;
 

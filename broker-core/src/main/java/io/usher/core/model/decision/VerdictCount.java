@@ -1,4 +1,4 @@
-package io.usher.core.model.session;
+package io.usher.core.model.decision;
 
 /** The number of hosts with a verdict. */
 public record VerdictCount(Verdict verdict, int hosts) {}

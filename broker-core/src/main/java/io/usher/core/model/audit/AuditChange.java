@@ -1,4 +1,4 @@
-package io.usher.core.model.security;
+package io.usher.core.model.audit;
 
 /**
  * One changed field in an audit entry. Long texts are cut.

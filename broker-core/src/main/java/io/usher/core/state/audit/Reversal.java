@@ -1,4 +1,4 @@
-package io.usher.core.state;
+package io.usher.core.state.audit;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostLogons;
@@ -22,6 +22,8 @@ import io.usher.core.command.UpdateSchedule;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.StoredNames;
+import io.usher.core.model.audit.AuditEntry;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
@@ -35,8 +37,6 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleProgress;
-import io.usher.core.model.security.AuditEntry;
-import io.usher.core.model.security.Former;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import java.util.List;

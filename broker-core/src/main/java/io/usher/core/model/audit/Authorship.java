@@ -1,8 +1,9 @@
-package io.usher.core.model.security;
+package io.usher.core.model.audit;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.Origin;
 
 /**
  * The author and the time of a change.

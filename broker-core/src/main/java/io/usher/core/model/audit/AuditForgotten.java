@@ -1,4 +1,4 @@
-package io.usher.core.model.security;
+package io.usher.core.model.audit;
 
 /**
  * The number of audit entries that newer ones have displaced.

@@ -1,4 +1,6 @@
-package io.usher.core.model.session;
+package io.usher.core.model.decision;
+
+import io.usher.core.model.session.OverLimitPolicy;
 
 /**
  * A limit on users that an assignment reached.

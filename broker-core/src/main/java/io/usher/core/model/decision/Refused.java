@@ -1,8 +1,9 @@
-package io.usher.core.model.session;
+package io.usher.core.model.decision;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
 import io.usher.core.model.security.GroupName;
+import io.usher.core.model.session.ClientInfo;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.usher.core.model.session;
+package io.usher.core.model.decision;
 
 import io.usher.core.model.host.HostId;
 
