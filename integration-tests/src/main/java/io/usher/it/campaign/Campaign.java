@@ -24,6 +24,7 @@ public final class Campaign {
     private static final int SHOWN_CHARACTERS = 300;
 
     private final Path folder;
+    private final int brokers;
     private final Consumer<String> out;
     private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
     private long operations;
@@ -31,8 +32,9 @@ public final class Campaign {
     private int failed;
 
     /** @param folder keeps the history, logs and disks of each failed round */
-    public Campaign(Path folder, Consumer<String> out) {
+    public Campaign(Path folder, int brokers, Consumer<String> out) {
         this.folder = folder;
+        this.brokers = brokers;
         this.out = out;
     }
 
@@ -47,7 +49,7 @@ public final class Campaign {
         while (end - System.nanoTime() > 0) {
             play(seed + rounds++, end);
         }
-        out.accept("seed " + seed + ": "
+        out.accept("seed " + seed + ": " + brokers + " brokers, "
                 + Duration.ofNanos(System.nanoTime() - start).toMinutes() + " minutes, "
                 + rounds + " rounds, " + failed + " failed, " + operations + " operations, "
                 + faults.values().stream().mapToInt(Integer::intValue).sum() + " faults " + faults);
@@ -60,7 +62,7 @@ public final class Campaign {
         Iterator<Step> steps = plan(seed).stream()
                 .takeWhile(step -> end - System.nanoTime() > 0)
                 .iterator();
-        Round.Verdict verdict = new Round(place, seed, out).play(Round.brokers(), steps);
+        Round.Verdict verdict = new Round(place, seed, out).play(Round.brokers().withBrokers(brokers), steps);
         operations += verdict.operations();
         verdict.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
         out.accept("  " + verdict.operations() + " operations, "

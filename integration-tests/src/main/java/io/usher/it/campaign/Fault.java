@@ -8,7 +8,7 @@ enum Fault {
     KILL,
     /** A broker gets SIGSTOP. */
     PAUSE,
-    /** A broker is cut off from both others. Clients still reach it. */
+    /** A broker is cut off from all others. Clients still reach it. */
     PARTITION,
     /** Some links of a broker fail, or are slow. */
     BAD_LINK,

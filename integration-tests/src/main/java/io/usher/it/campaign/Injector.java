@@ -6,8 +6,9 @@ import io.usher.it.cluster.TestCluster;
 import io.usher.it.history.Violation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Carries out the steps of a round. One thread at a time. */
@@ -42,27 +43,33 @@ final class Injector {
         if (step.fault().overlaps()) {
             LoadedSite.hold(step.hold());
         }
-        Optional<Runnable> endSecond = step.second().map(fault -> inject(fault, nextVictim(victim), step));
-        if (endSecond.isPresent()) {
+        int tolerated = (cluster.brokers().size() - 1) / 2;
+        List<Runnable> endOthers = new ArrayList<>();
+        if (step.second().isPresent()) {
+            // A harsh step takes the majority from a site of any size.
+            for (ServerProcess other : nextVictims(victim, step.isHarsh() ? tolerated : 1)) {
+                endOthers.add(inject(step.second().get(), other, step));
+            }
             LoadedSite.hold(step.hold().dividedBy(2));
-        } else if (step.isHarsh() && step.fault().overlaps() && step.fault() != Fault.BAD_LINK) {
-            // Two healthy brokers that reach each other must serve.
+        }
+        boolean mustServe = step.second().isEmpty() ? step.isHarsh() : endOthers.size() < tolerated;
+        if (mustServe && step.fault().overlaps() && !step.has(Fault.BAD_LINK)) {
+            // A healthy majority whose members reach each other must serve.
             site.awaitWork();
         }
         end.run();
-        endSecond.ifPresent(Runnable::run);
+        endOthers.forEach(Runnable::run);
     }
 
-    /** The primary among the others, if they have one. */
-    private ServerProcess nextVictim(ServerProcess first) {
+    /** Begins with the primary among the others, if they have one. */
+    private List<ServerProcess> nextVictims(ServerProcess first, int count) {
         List<String> primaries = cluster.statuses().values().stream()
                 .map(status -> status.getPrimary())
                 .toList();
-        List<ServerProcess> others = site.others(first);
-        return others.stream()
-                .filter(other -> primaries.contains(other.id()))
-                .findFirst()
-                .orElse(others.get(0));
+        return site.others(first).stream()
+                .sorted(Comparator.comparing(other -> !primaries.contains(other.id())))
+                .limit(count)
+                .toList();
     }
 
     /** Returns what ends the fault. */
@@ -146,9 +153,9 @@ final class Injector {
     }
 
     /**
-     * Raft assumes that a member keeps what it has synced. One that does not may have been half of the majority for an
-     * entry or an election, and could now help the third broker to overrule that. So it returns only when both others
-     * agree on a primary and hold all it ever acknowledged, and nothing else fails until it has caught up.
+     * Raft assumes that a member keeps what it has synced. One that does not may have been part of the majority for an
+     * entry or an election, and could now help the minority to overrule that. So it returns only when all others agree
+     * on a primary and hold all it ever acknowledged, and nothing else fails until it has caught up.
      */
     private Runnable rollBack(ServerProcess victim, Step step) {
         Path copy = victim.folder().resolve("earlier.img");

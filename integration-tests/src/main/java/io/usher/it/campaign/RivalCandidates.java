@@ -48,7 +48,7 @@ final class RivalCandidates {
 
     /** Asks for both votes, and leaves the voter cut off. */
     Optional<Violation> ask() {
-        List<ServerProcess> rivals = site.others(voter);
+        List<ServerProcess> rivals = site.others(voter).subList(0, 2);
         site.cluster().cutOff(voter);
         site.await("a vote of " + voter, () -> isGranted(rivals.get(0)).orElse(false));
         site.cutPower(voter);

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A new site of three brokers, a series of faults under load, and the check of its history. The checker holds a whole
- * history in memory, so a long campaign consists of many rounds. Used once, by one thread.
+ * A new site, a series of faults under load, and the check of its history. The checker holds a whole history in memory,
+ * so a long campaign consists of many rounds. Used once, by one thread.
  */
 final class Round {
     static final String STUCK = "the site did not recover";
@@ -117,8 +117,6 @@ final class Round {
         step.second().ifPresent(injected::add);
         progress.accept("  " + LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " "
                 + step.fault() + (step.fault() == Fault.BLACKOUT ? "" : " at " + role + victim)
-                + step.second()
-                        .map(fault -> ", and " + fault + " at another broker")
-                        .orElse(""));
+                + step.second().map(fault -> ", and " + fault + " elsewhere").orElse(""));
     }
 }

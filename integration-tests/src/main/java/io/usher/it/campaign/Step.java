@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param victim 0 for the primary, 1 or 2 for a secondary
  * @param variant not negative; chooses among the forms of the fault
  * @param hold how long the fault lasts at least
- * @param second a fault that hits another broker meanwhile
+ * @param second a fault that hits one or more other brokers meanwhile
  */
 record Step(Fault fault, int victim, int variant, Duration hold, Optional<Fault> second) {
     private static final List<Fault> OVERLAPPING =
@@ -39,6 +39,10 @@ record Step(Fault fault, int victim, int variant, Duration hold, Optional<Fault>
                             : Optional.empty()));
         }
         return steps;
+    }
+
+    boolean has(Fault other) {
+        return fault == other || second.equals(Optional.of(other));
     }
 
     /** Returns the form that the variant stands for. */

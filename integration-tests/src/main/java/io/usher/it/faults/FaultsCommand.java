@@ -76,6 +76,9 @@ public final class FaultsCommand implements Callable<Integer> {
     @Option(names = "--seed", description = "Determines the faults of a campaign. Default: a random one.")
     private Optional<Long> seed = Optional.empty();
 
+    @Option(names = "--brokers", description = "Number of brokers in a campaign, 3 to 5. Default: 3.")
+    private Optional<Integer> brokers = Optional.empty();
+
     @Option(names = "--out", required = true, description = "Folder for the results and the brokers' data.")
     private Path out = Path.of("");
 
@@ -91,8 +94,8 @@ public final class FaultsCommand implements Callable<Integer> {
         if (campaign.isPresent()) {
             return runCampaign(campaign.get());
         }
-        if (seed.isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--seed needs --campaign");
+        if (seed.isPresent() || brokers.isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--seed and --brokers need --campaign");
         }
         if (trials < 1 || trials > MAX_TRIALS) {
             throw new ParameterException(
@@ -116,6 +119,10 @@ public final class FaultsCommand implements Callable<Integer> {
         if (minutes < 1) {
             throw new ParameterException(spec.commandLine(), "--campaign must be at least 1 minute, found " + minutes);
         }
+        int size = brokers.orElse(3);
+        if (size < 3 || size > 5) {
+            throw new ParameterException(spec.commandLine(), "--brokers must be 3 to 5, found " + size);
+        }
         for (String option : List.of("--trials", "--only", "--load", "--heap")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(spec.commandLine(), option + " cannot be combined with --campaign");
@@ -127,7 +134,7 @@ public final class FaultsCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         long chosen = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000));
-        return new Campaign(folder, System.out::println).run(chosen, Duration.ofMinutes(minutes)) ? 0 : 1;
+        return new Campaign(folder, size, System.out::println).run(chosen, Duration.ofMinutes(minutes)) ? 0 : 1;
     }
 
     private FaultReport.Etcd measureEtcd(Path folder) throws InterruptedException {
