@@ -1,5 +1,7 @@
 package io.usher.it.cluster;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -80,8 +82,11 @@ public final class ClusterScript {
         @Mixin
         private Site site = new Site();
 
+        @Option(names = "--with-hosts", description = "Also starts simulated hosts, and publishes a desktop.")
+        private boolean withHosts;
+
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             LocalSite local = site.site();
             for (String id : local.ids()) {
                 if (local.process(id).find().isEmpty()) {
@@ -90,21 +95,33 @@ public final class ClusterScript {
                 }
             }
             System.out.println(local.awaitPrimary() + " is the primary");
+            Files.writeString(local.addressFile(), String.join(",", local.addresses()) + "\n");
+            if (withHosts) {
+                local.awaitEveryBroker();
+                local.hosts().start();
+                System.out.printf(
+                        "%d simulated hosts in pool %s serve the resource \"%s\"%n",
+                        LocalHosts.COUNT, LocalHosts.POOL, LocalHosts.DESKTOP);
+            }
             return 0;
         }
     }
 
     /** Stops all brokers. */
-    @Command(name = "down", description = "Stops all brokers; their data stays.")
+    @Command(name = "down", description = "Stops all brokers and simulated hosts; their data stays.")
     static final class Down implements Callable<Integer> {
 
         @Mixin
         private Site site = new Site();
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             LocalSite local = site.site();
-            boolean polite = true;
+            Files.deleteIfExists(local.addressFile());
+            boolean polite = local.hosts().stop();
+            if (!polite) {
+                System.out.println("the agent of the simulated hosts did not stop and was killed");
+            }
             for (String id : local.ids()) {
                 boolean stopped = local.stop(id);
                 System.out.println(id + (stopped ? " is down" : " did not stop and was killed"));

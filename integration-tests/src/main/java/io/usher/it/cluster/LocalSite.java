@@ -20,8 +20,11 @@ import java.util.stream.IntStream;
  */
 final class LocalSite {
 
+    static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+    static final List<String> JVM_OPTIONS =
+            List.of("-XX:+UseSerialGC", "-Xmx512m", "--enable-native-access=ALL-UNNAMED");
+
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(1);
     /** Room for the ports of a broker, and easy to read. */
     private static final int PORT_STEP = 10;
@@ -51,6 +54,20 @@ final class LocalSite {
 
     List<Endpoint> endpoints() {
         return brokers.stream().map(BrokerAddress::endpoint).toList();
+    }
+
+    /** The addresses of the brokers' APIs. */
+    List<String> addresses() {
+        return brokers.stream().map(BrokerAddress::advertised).toList();
+    }
+
+    /** The file from which scripts/usher takes the addresses while the site is up. */
+    Path addressFile() {
+        return folder.resolve("servers");
+    }
+
+    LocalHosts hosts() {
+        return new LocalHosts(folder, addresses(), httpPort(brokers.get(0)) + 1, installation);
     }
 
     KnownProcess process(String id) {
@@ -86,12 +103,7 @@ final class LocalSite {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the configuration of " + id, e);
         }
-        process(id)
-                .start(
-                        installation.command(
-                                List.of("-XX:+UseSerialGC", "-Xmx512m", "--enable-native-access=ALL-UNNAMED"),
-                                arguments),
-                        log(id));
+        process(id).start(installation.command(JVM_OPTIONS, arguments), log(id));
     }
 
     /** The first port after those of the broker itself. */
@@ -119,6 +131,22 @@ final class LocalSite {
         try (UsherClient client = new UsherClient(endpoints())) {
             return Waiting.forValue(
                     "a primary; the brokers' logs are in " + folder, START_LIMIT, () -> primary(client));
+        }
+    }
+
+    /** Waits until every broker knows the primary, so that any one of them may fail. */
+    void awaitEveryBroker() {
+        try (UsherClient client = new UsherClient(endpoints())) {
+            for (String id : ids()) {
+                Waiting.until(id + " to know the primary; see " + log(id), START_LIMIT, () -> {
+                    if (process(id).find().isEmpty()) {
+                        throw new IllegalStateException(id + " has ended; see " + log(id));
+                    }
+                    return client.status(id, QUESTION_LIMIT)
+                            .filter(status -> !status.getPrimary().isEmpty())
+                            .isPresent();
+                });
+            }
         }
     }
 
