@@ -21,6 +21,7 @@
   <modules>
     <module>proto</module>
     <module>proto/client</module>
+    <module>proto/internal</module>
     <module>broker-core</module>
     <module>broker-node/common</module>
     <module>broker-node/rdp</module>
@@ -190,6 +191,11 @@
       <dependency>
         <groupId>io.usher</groupId>
         <artifactId>usher-proto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.usher</groupId>
+        <artifactId>usher-proto-internal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -734,6 +740,25 @@
           <groupId>org.xolstice.maven.plugins</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
+          <configuration>
+            <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
+            <pluginId>grpc-java</pluginId>
+            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${protoc-gen-grpc-java.version}:exe:${os.detected.classifier}</pluginArtifact>
+            <!-- The generated sources' date is not part of them: builds stay reproducible. -->
+            <pluginParameter>@generated=omit</pluginParameter>
+            <!-- Unchanged protos are not generated and compiled again; after deleting one, clean. -->
+            <checkStaleness>true</checkStaleness>
+            <!-- Short: a descriptor path inside the module, not inside the local repository. -->
+            <temporaryProtoFileDirectory>${project.build.directory}/protoc-dependencies</temporaryProtoFileDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>compile</goal>
+                <goal>compile-custom</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

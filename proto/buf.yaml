@@ -1,6 +1,7 @@
 version: v2
 modules:
   - path: src/main/proto
+  - path: internal/src/main/proto
   - path: target/googleapis
 lint:
   use:

@@ -12,7 +12,7 @@
 
   <artifactId>usher-proto</artifactId>
   <name>Usher proto</name>
-  <description>The public API usher.v1 and the format of log and snapshot, usher.internal.v1.</description>
+  <description>The public API, usher.v1.</description>
 
   <dependencies>
     <dependency>
@@ -46,29 +46,12 @@
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
-          <pluginId>grpc-java</pluginId>
-          <pluginArtifact>io.grpc:protoc-gen-grpc-java:${protoc-gen-grpc-java.version}:exe:${os.detected.classifier}</pluginArtifact>
-          <!-- The generated sources' date is not part of them: builds stay reproducible. -->
-          <pluginParameter>@generated=omit</pluginParameter>
-          <!-- Unchanged protos are not generated and compiled again; after deleting one, clean. -->
-          <checkStaleness>true</checkStaleness>
-          <!-- Short: a descriptor path inside the module, not inside the local repository. -->
-          <temporaryProtoFileDirectory>${project.build.directory}/protoc-dependencies</temporaryProtoFileDirectory>
           <!-- The API reference is generated from this file, which has the comments. It is not packaged. -->
           <writeDescriptorSet>true</writeDescriptorSet>
           <includeSourceInfoInDescriptorSet>true</includeSourceInfoInDescriptorSet>
           <descriptorSetOutputDirectory>${project.build.directory}/descriptors</descriptorSetOutputDirectory>
           <descriptorSetFileName>usher.binpb</descriptorSetFileName>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>compile</goal>
-              <goal>compile-custom</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
+      <artifactId>usher-proto-internal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
       <artifactId>usher-web</artifactId>
     </dependency>
 
