@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.usher</groupId>
     <artifactId>usher</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>1.0.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>usher-integration-tests</artifactId>

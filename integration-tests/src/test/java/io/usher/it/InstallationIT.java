@@ -39,7 +39,7 @@ class InstallationIT {
 
     @Test
     void printsItsVersionAndNothingElse() {
-        assertThat(run(HOME, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
+        assertThat(run(HOME, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
     }
 
     @Test
@@ -77,7 +77,7 @@ class InstallationIT {
     void worksElsewhereThoughTheArchiveDoesNot(@TempDir Path elsewhere) {
         copyTo(elsewhere);
 
-        assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
+        assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
     }
 
     @Test
@@ -108,7 +108,7 @@ class InstallationIT {
         for (String content : List.of("", "nonsense", "nonsense".repeat(10_000))) {
             Files.writeString(elsewhere.resolve(ARCHIVE), content);
 
-            assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
+            assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
         }
     }
 

@@ -73,7 +73,7 @@ class PackageIT {
 
     @Test
     void bringsACommandThatStarts() throws Exception {
-        assertThat(run(tree.resolve("usr/bin/usher").toString(), "--version")).isEqualTo("usher 0.2.0-SNAPSHOT\n");
+        assertThat(run(tree.resolve("usr/bin/usher").toString(), "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
     }
 
     @Test
@@ -287,7 +287,7 @@ class PackageIT {
     @Test
     void saysWhatIsNewInThisVersion() throws Exception {
         assertThat(run("zcat", tree.resolve("usr/share/doc/usher/changelog.gz").toString()))
-                .startsWith("usher (0.2.0~SNAPSHOT) ")
+                .startsWith("usher (1.0.0~SNAPSHOT) ")
                 .doesNotContain("@VERSION@", "@DATE@");
     }
 
@@ -295,7 +295,7 @@ class PackageIT {
     void putsTheSameIntoTheTarball() throws Exception {
         run("tar", "-xzf", made(".tar.gz").toString(), "-C", folder.toString());
 
-        Path unpacked = folder.resolve("usher-0.2.0-SNAPSHOT");
+        Path unpacked = folder.resolve("usher-1.0.0-SNAPSHOT");
         assertThat(unpacked.resolve("share/bash-completion/completions/usher"))
                 .hasSameBinaryContentAs(tree.resolve(BASH));
         assertThat(unpacked.resolve("share/zsh/vendor-completions/_usher"))
