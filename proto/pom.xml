@@ -14,6 +14,10 @@
   <name>Usher proto</name>
   <description>The public API, usher.v1.</description>
 
+  <properties>
+    <module.internal>false</module.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.api.grpc</groupId>

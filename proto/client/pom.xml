@@ -16,6 +16,7 @@
   <description>A Java client for the API: retries under one request id, other brokers and resumed watches.</description>
 
   <properties>
+    <module.internal>false</module.internal>
     <!-- Tests stop a server and go on calling its port, which a server in a second test process could be given. -->
     <test.forks>1</test.forks>
   </properties>
