@@ -154,6 +154,20 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>commit</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/src/main/assembly/record-commit</executable>
+              <arguments>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.build.directory}/usher</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>class-list</id>
             <phase>package</phase>
             <goals>

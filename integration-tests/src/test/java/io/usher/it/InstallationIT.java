@@ -31,6 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallationIT {
     private static final Path HOME = Path.of(System.getProperty("usher.home"));
     private static final String ARCHIVE = "lib/usher.jsa";
+    private static final Path SOURCE = Path.of(System.getProperty("usher.source"));
+
+    /** A pattern. Only the build of a Git checkout knows its commit. */
+    private static final String VERSION =
+            "1\\.0\\.0-SNAPSHOT" + (Files.exists(SOURCE.resolve(".git")) ? "\\+[0-9a-f]{8,}(\\.dirty)?" : "");
 
     /** Of a site that does not exist: a dry run asks no broker. */
     private static final String HOST_TOKEN =
@@ -39,7 +44,7 @@ class InstallationIT {
 
     @Test
     void printsItsVersionAndNothingElse() {
-        assertThat(run(HOME, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
+        assertThat(run(HOME, "", "--version")).matches("usher " + VERSION + "\n");
     }
 
     @Test
@@ -52,9 +57,11 @@ class InstallationIT {
     }
 
     @Test
-    void takesTheClassesOfACallFromTheArchive(@TempDir Path folder) {
+    void showsABrokersVersionAndTakesTheClassesOfACallFromTheArchive(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.aCluster().withBrokers(1).startIn(folder)) {
             cluster.run(cluster.awaitPrimary(), "pool", "create", "office");
+            assertThat(cluster.run(cluster.awaitPrimary(), "cluster", "status").output())
+                    .containsPattern(" PRIMARY .* " + VERSION + "\n");
 
             List<String> loaded = run(
                             HOME,
@@ -77,7 +84,7 @@ class InstallationIT {
     void worksElsewhereThoughTheArchiveDoesNot(@TempDir Path elsewhere) {
         copyTo(elsewhere);
 
-        assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
+        assertThat(run(elsewhere, "", "--version")).matches("usher " + VERSION + "\n");
     }
 
     @Test
@@ -108,7 +115,7 @@ class InstallationIT {
         for (String content : List.of("", "nonsense", "nonsense".repeat(10_000))) {
             Files.writeString(elsewhere.resolve(ARCHIVE), content);
 
-            assertThat(run(elsewhere, "", "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
+            assertThat(run(elsewhere, "", "--version")).matches("usher " + VERSION + "\n");
         }
     }
 

@@ -73,7 +73,8 @@ class PackageIT {
 
     @Test
     void bringsACommandThatStarts() throws Exception {
-        assertThat(run(tree.resolve("usr/bin/usher").toString(), "--version")).isEqualTo("usher 1.0.0-SNAPSHOT\n");
+        assertThat(run(tree.resolve("usr/bin/usher").toString(), "--version"))
+                .isEqualTo(run(System.getProperty("usher.home") + "/bin/usher", "--version"));
     }
 
     @Test

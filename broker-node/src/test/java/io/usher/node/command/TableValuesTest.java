@@ -128,6 +128,8 @@ class TableValuesTest {
                                 .setTerm(4)
                                 .setCommitIndex(88)
                                 .setAppliedIndex(87)
+                                .setVersion("1.0.0")
+                                .setBuildCommit("0a1b2c3d")
                                 .addWarnings("its storage is not synchronous"))
                         .addBrokers(BrokerStatus.newBuilder()
                                 .setBroker("b2")
@@ -140,9 +142,9 @@ class TableValuesTest {
 
         assertThat(run.code()).isEqualTo(ExitCode.DONE);
         assertThat(run.out()).isEqualTo("""
-                        BROKER  ADDRESS         ROLE       TERM  COMMIT  APPLIED  LAG  CONTACT
-                        b1      127.0.0.1:7400  PRIMARY    4     88      87       0    -
-                        b2      127.0.0.1:7410  NO-ANSWER  -     -       -        -    4s
+                        BROKER  ADDRESS         ROLE       TERM  COMMIT  APPLIED  LAG  CONTACT  VERSION
+                        b1      127.0.0.1:7400  PRIMARY    4     88      87       0    -        1.0.0+0a1b2c3d
+                        b2      127.0.0.1:7410  NO-ANSWER  -     -       -        -    4s       -
                         """);
         assertThat(run.err())
                 .contains("warning: b1: its storage is not synchronous")

@@ -9,6 +9,6 @@ public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() throws IOException {
-        return new String[] {"usher " + BuildVersion.text()};
+        return new String[] {"usher " + BuildVersion.withCommit(BuildVersion.text(), BuildVersion.commit())};
     }
 }

@@ -3,14 +3,31 @@ package io.usher.node.telemetry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Properties;
 
-/** The version of this build, as the build wrote it beside the command line. */
+/** The version of this build, and the commit that it was built from. */
 public final class BuildVersion {
 
     private static final String RESOURCE = "/io/usher/node/telemetry/version.properties";
 
+    /** Read once, because an upgrade may replace the file while this process runs. */
+    private static final String COMMIT = readCommit();
+
     private BuildVersion() {}
+
+    /** Returns the abbreviated commit; empty for a build without Git, and outside an installation. */
+    public static String commit() {
+        return COMMIT;
+    }
+
+    /** Appends a commit, if known, as the build metadata of a semantic version: 1.0.0+6f825482. */
+    public static String withCommit(String version, String commit) {
+        return commit.isEmpty() ? version : version + "+" + commit;
+    }
 
     /** Returns the version, such as 0.1.0. */
     public static String text() {
@@ -21,6 +38,17 @@ public final class BuildVersion {
             Properties properties = new Properties();
             properties.load(resource);
             return properties.getProperty("version");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The file is beside the jars: inside one, each commit would make Maven recompile all that depends on it. */
+    private static String readCommit() {
+        URL jar = BuildVersion.class.getProtectionDomain().getCodeSource().getLocation();
+        Path file = Path.of(URI.create(jar.toString())).resolveSibling("commit");
+        try {
+            return Files.isReadable(file) ? Files.readString(file).strip() : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -30,6 +30,7 @@ import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicaStatus;
+import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
@@ -191,6 +192,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setApiAddress(facts.apiAddress())
                     .setPeerAddress(facts.peerAddress())
                     .setVersion(facts.version())
+                    .setBuildCommit(BuildVersion.commit())
                     .addAllPowerDrivers(calls.settings().powerDrivers())
                     .setGroup(facts.raftGroup())
                     .setHighestFeatureLevel(FeatureLevel.highest().value())

@@ -170,9 +170,10 @@ export const MESSAGES = {
   "BrokerStatus": {
     "broker": "text", "apiAddress": "text", "peerAddress": "text", "role": "text", "term": "number", "primary": "text",
     "commitIndex": "number", "appliedIndex": "number", "lag": "number", "lastContact": "span", "uptime": "span",
-    "version": "text", "diskFreeBytes": "number", "diskUsedBytes": "number", "snapshotIndex": "number", "error": "text",
-    "warnings": "text[]", "group": "text", "highestFeatureLevel": "number", "powerDrivers": "text[]",
-    "unfollowedSections": "UnfollowedSections", "clockTime": "time", "logTime": "time", "backups": "BackupStatus",
+    "version": "text", "buildCommit": "text", "diskFreeBytes": "number", "diskUsedBytes": "number",
+    "snapshotIndex": "number", "error": "text", "warnings": "text[]", "group": "text", "highestFeatureLevel": "number",
+    "powerDrivers": "text[]", "unfollowedSections": "UnfollowedSections", "clockTime": "time", "logTime": "time",
+    "backups": "BackupStatus",
   },
   "CallerIdentity": {"identity": "text", "names": "text[]", "roles": "text[]", "subject": "text", "address": "text"},
   "CancelQueueEntryResponse": {"header": "ResponseHeader"},

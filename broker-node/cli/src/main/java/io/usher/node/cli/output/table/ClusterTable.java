@@ -4,6 +4,7 @@ import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.List;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ public final class ClusterTable {
                     answered("DISK-USED", true, status -> Wording.bytes(status.getDiskUsedBytes())),
                     answered("DISK-FREE", true, status -> Wording.bytes(status.getDiskFreeBytes())),
                     answered("UPTIME", true, status -> Wording.span(status.getUptime())),
-                    answered("VERSION", true, BrokerStatus::getVersion),
+                    answered("VERSION", false, ClusterTable::version),
                     answered("SUPPORTS", true, status -> "level " + Math.max(1, status.getHighestFeatureLevel()))));
 
     private ClusterTable() {}
@@ -41,6 +42,10 @@ public final class ClusterTable {
     /** A broker that did not answer has no figures; zeroes would be wrong. */
     private static Column<BrokerStatus> answered(String head, boolean wide, Function<BrokerStatus, String> text) {
         return new Column<>(head, wide, status -> Cell.of(isSilent(status) ? "" : text.apply(status)));
+    }
+
+    private static String version(BrokerStatus status) {
+        return BuildVersion.withCommit(status.getVersion(), status.getBuildCommit());
     }
 
     private static boolean isSilent(BrokerStatus status) {
