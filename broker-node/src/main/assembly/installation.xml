@@ -13,6 +13,11 @@
       <outputDirectory>/</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
+    <fileSet>
+      <directory>session-helper/src</directory>
+      <outputDirectory>lib/session</outputDirectory>
+      <fileMode>0755</fileMode>
+    </fileSet>
   </fileSets>
   <files>
     <file>

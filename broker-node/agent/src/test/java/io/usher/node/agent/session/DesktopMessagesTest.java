@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real show-message is tested on an X server, in src/test/python. */
+/** The real show-message is tested on an X server, in session-helper/tests. */
 class DesktopMessagesTest {
     @TempDir
     Path folder;

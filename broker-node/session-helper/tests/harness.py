@@ -11,7 +11,7 @@ import time
 import unittest
 from pathlib import Path
 
-FOLDER = Path(__file__).resolve().parents[2] / "main/dist/lib/session"
+FOLDER = Path(__file__).resolve().parents[1] / "src"
 TIMEOUT = 30
 
 
