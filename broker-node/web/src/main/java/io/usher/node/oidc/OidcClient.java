@@ -1,6 +1,5 @@
 package io.usher.node.oidc;
 
-import static io.usher.node.oidc.FormText.encoded;
 import static io.usher.node.oidc.FormText.with;
 
 import com.google.common.hash.Hashing;
@@ -10,13 +9,10 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.text.ParseException;
-import java.time.Duration;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +32,10 @@ public final class OidcClient {
     private static final int RANDOM_BYTES = 32;
     private static final int MAX_QUOTED = 300;
 
-    /** Anybody can begin a sign-in, and must not cause a request to the provider each time. */
-    private static final Duration DISCOVERY_KEPT = Duration.ofMinutes(5);
-
     private final OidcClientSettings settings;
     private final KeySource provider;
     private final UserClaims userClaims;
-    private volatile Optional<Discovery> known = Optional.empty();
+    private final ProviderEndpoints endpoints;
 
     /**
      * A sign-in that has begun.
@@ -85,8 +78,6 @@ public final class OidcClient {
         }
     }
 
-    private record Discovery(Map<String, Object> document, long fetchedNanos) {}
-
     /** The secrets of one sign-in. */
     private record Pending(String state, String nonce, String verifier) {
         static Pending parse(String text) throws TokenException {
@@ -112,9 +103,7 @@ public final class OidcClient {
         this.settings = settings;
         this.provider = new KeySource(settings.tokens(), KeySource.TIME);
         this.userClaims = new UserClaims(settings, provider);
-        if (settings.secret().isPresent()) {
-            settings.secret().get().read();
-        }
+        this.endpoints = new ProviderEndpoints(settings, provider);
     }
 
     /** Identifies the provider and this client. Entra ID and AD FS give each client other subjects. */
@@ -147,7 +136,7 @@ public final class OidcClient {
         query.put("code_challenge", Base64URL.encode(challenge).toString());
         query.put("code_challenge_method", "S256");
         return new Start(
-                with(asking(() -> required("authorization_endpoint")), query),
+                with(asking(() -> endpoints.required("authorization_endpoint")), query),
                 String.join(".", pending.state(), pending.nonce(), pending.verifier()));
     }
 
@@ -170,7 +159,7 @@ public final class OidcClient {
             // A provider that signs with a shared secret may publish no keys, which would hide the cause.
             TokenCheck.requireAlgorithm(idToken);
             // Keys that are fetched for each sign-in are never out of date.
-            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(discovery()));
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(endpoints.discovery()));
             JWTClaimsSet claims = check.verified(idToken);
             requireOwn(claims, begun);
             JWTClaimsSet all = completed(claims, tokens);
@@ -197,8 +186,9 @@ public final class OidcClient {
      */
     public Optional<Refreshed> refresh(String refreshToken) throws TokenException {
         return asking(() -> {
-            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(discovery()));
-            KeySource.Answer answer = post(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(endpoints.discovery()));
+            KeySource.Answer answer =
+                    endpoints.post(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
             if (answer.status() == 400
                     && "invalid_grant"
                             .equals(JSONObjectUtils.parse(answer.body()).get("error"))) {
@@ -241,33 +231,12 @@ public final class OidcClient {
         form.put("code", code);
         form.put("redirect_uri", redirect.toString());
         form.put("code_verifier", begun.verifier());
-        KeySource.Answer answer = post(form);
+        KeySource.Answer answer = endpoints.post(form);
         if (answer.status() == 400 || answer.status() == 401) {
             throw refused(
                     "the provider rejected the code or this client: " + error(JSONObjectUtils.parse(answer.body())));
         }
         return JSONObjectUtils.parse(answer.successful());
-    }
-
-    /** Asks the token endpoint, as this client. */
-    KeySource.Answer post(Map<String, String> grant) throws IOException, InterruptedException, ParseException {
-        Map<String, String> form = new LinkedHashMap<>(grant);
-        form.put("client_id", settings.clientId());
-        HttpRequest.Builder request = HttpRequest.newBuilder(required("token_endpoint"))
-                .header("Content-Type", "application/x-www-form-urlencoded");
-        if (settings.secret().isPresent()) {
-            String secret = settings.secret().get().read();
-            if (discovery().get("token_endpoint_auth_methods_supported") instanceof List<?> methods
-                    && !methods.contains("client_secret_basic")) {
-                form.put("client_secret", secret);
-            } else {
-                // Okta refuses a request that names the client twice.
-                form.remove("client_id");
-                byte[] pair = (encoded(settings.clientId()) + ":" + encoded(secret)).getBytes(StandardCharsets.UTF_8);
-                request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
-            }
-        }
-        return provider.post(request.build(), encoded(form));
     }
 
     /** Section 3.1.3.7 of OpenID Connect Core, as far as it goes beyond the checks of every token. */
@@ -285,7 +254,7 @@ public final class OidcClient {
     private JWTClaimsSet completed(JWTClaimsSet claims, Map<String, Object> tokens)
             throws IOException, InterruptedException, ParseException, TokenException {
         return userClaims.completed(
-                claims, tokens, settings.usesUserInfo() ? endpoint("userinfo_endpoint") : Optional.empty());
+                claims, tokens, settings.usesUserInfo() ? endpoints.find("userinfo_endpoint") : Optional.empty());
     }
 
     /**
@@ -303,7 +272,7 @@ public final class OidcClient {
         query.put("post_logout_redirect_uri", back.toString());
         idToken.ifPresent(token -> query.put("id_token_hint", token));
         try {
-            return asking(() -> endpoint("end_session_endpoint")).map(endpoint -> with(endpoint, query));
+            return asking(() -> endpoints.find("end_session_endpoint")).map(endpoint -> with(endpoint, query));
         } catch (TokenException e) {
             LOG.warn("could not sign the user out at the provider: {}", e.getMessage());
             return Optional.empty();
@@ -319,29 +288,6 @@ public final class OidcClient {
         } catch (ParseException e) {
             return false;
         }
-    }
-
-    URI required(String name) throws IOException, InterruptedException, ParseException {
-        return endpoint(name).orElseThrow(() -> new IOException("the discovery document has no " + name));
-    }
-
-    private Optional<URI> endpoint(String name) throws IOException, InterruptedException, ParseException {
-        Optional<URI> endpoint = Optional.ofNullable(JSONObjectUtils.getURI(discovery(), name));
-        if (endpoint.isPresent()) {
-            KeySource.requireSafe(endpoint.get());
-        }
-        return endpoint;
-    }
-
-    private Map<String, Object> discovery() throws IOException, InterruptedException, ParseException {
-        Optional<Discovery> fresh =
-                known.filter(last -> System.nanoTime() - last.fetchedNanos() < DISCOVERY_KEPT.toNanos());
-        if (fresh.isPresent()) {
-            return fresh.get().document();
-        }
-        Map<String, Object> document = provider.discover();
-        known = Optional.of(new Discovery(document, System.nanoTime()));
-        return document;
     }
 
     private <T> T asking(Step<T> step) throws TokenException {

@@ -54,9 +54,9 @@ public record ProviderProbe(OidcClientSettings settings, URI redirect, ProbeStep
     /** Redeems a code that does not exist. Most providers authenticate the client before they look at the code. */
     private void checkClient() throws IOException, InterruptedException, ParseException {
         steps.begin("Authenticate the client", "check sign-in.oidc.client-id and sign-in.oidc.client-secret");
-        OidcClient client = new OidcClient(settings);
-        client.required("authorization_endpoint");
-        KeySource.Answer answer = client.post(Map.of(
+        ProviderEndpoints endpoints = new ProviderEndpoints(settings, new KeySource(settings.tokens(), KeySource.TIME));
+        endpoints.required("authorization_endpoint");
+        KeySource.Answer answer = endpoints.post(Map.of(
                 "grant_type", "authorization_code",
                 "code", OidcClient.random(),
                 "redirect_uri", redirect.toString(),
