@@ -16,7 +16,6 @@ import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.config.PublishedPort;
 import io.usher.node.gateway.portal.Assigner;
 import io.usher.node.gateway.portal.Portal;
-import io.usher.node.gateway.portal.PortalRenewal;
 import io.usher.node.gateway.portal.SocketDirectory;
 import io.usher.node.gateway.site.AgentlessFollower;
 import io.usher.node.gateway.site.BypassWarning;

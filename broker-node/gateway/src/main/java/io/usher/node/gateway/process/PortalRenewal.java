@@ -1,4 +1,4 @@
-package io.usher.node.gateway.portal;
+package io.usher.node.gateway.process;
 
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.config.PortalConfig;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Renews the portal's certificate, if the gateway generates it. */
-public final class PortalRenewal {
+final class PortalRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PortalRenewal.class);
 
     /** Later than certbot and lego renew. */
@@ -36,7 +36,7 @@ public final class PortalRenewal {
      *
      * @throws IOException when its files cannot be read or written
      */
-    public static void start(Optional<PortalConfig> portal) throws IOException {
+    static void start(Optional<PortalConfig> portal) throws IOException {
         Optional<PortalConfig.Tls> own =
                 portal.flatMap(PortalConfig::tls).filter(tls -> !tls.ownNames().isEmpty());
         if (own.isPresent()) {
