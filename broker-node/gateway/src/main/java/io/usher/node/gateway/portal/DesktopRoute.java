@@ -19,7 +19,6 @@ import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.wire.SignInToken;
-import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
@@ -33,8 +32,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,10 +49,6 @@ record DesktopRoute(
 
     private static final int US_KEYBOARD = 0x409;
     private static final Set<String> TIME_ZONES = Set.copyOf(ZoneId.getAvailableZoneIds());
-    private static final Set<LaunchState> SEATED =
-            Set.of(LaunchState.PENDING, LaunchState.CONNECTED, LaunchState.DISCONNECTED);
-    /** A probe that succeeds takes one second. */
-    private static final long SLOW_PROBE_MILLIS = 1_500;
 
     @Override
     public void handle(RoutingContext context) {
@@ -227,24 +220,9 @@ record DesktopRoute(
                             : Future.succeededFuture());
         }
 
-        /**
-         * The gateway that proxies an agentless host can vanish without closing anything. The one that takes over
-         * reports the session as disconnected.
-         */
         @Override
         public Future<Boolean> hasHostMoved() {
-            if (!isAgentless()) {
-                return Future.succeededFuture(false);
-            }
-            Launch launch = opened.orElseThrow();
-            return route.probes()
-                    .isListening(exchange, launch)
-                    .timeout(SLOW_PROBE_MILLIS, TimeUnit.MILLISECONDS)
-                    .otherwise(false)
-                    .compose(isListening -> isListening
-                            ? Future.succeededFuture(false)
-                            : LaunchState.of(launch, exchange, route.brokers())
-                                    .map(state -> state == LaunchState.DISCONNECTED));
+            return isAgentless() ? seat().hasHostMoved(route.probes()) : Future.succeededFuture(false);
         }
 
         @Override
@@ -262,38 +240,11 @@ record DesktopRoute(
                     launch,
                     ending.reason(),
                     ending.detail());
-            return switch (ending.kind()) {
-                case REFUSED -> refused(launch, ending.detail());
-                case LOGGED_OFF -> freeSeat(launch);
-                case DISCONNECTED -> Future.succeededFuture();
-            };
+            return seat().hostEnded(ending);
         }
 
-        /**
-         * After this outcome, the user's next click prefers another host. A session from an earlier launch stays, since
-         * it may hold work.
-         */
-        private Future<?> refused(Launch launch, String detail) {
-            LogonOutcome outcome = LogonOutcome.LOGON_OUTCOME_NO_RESPONSE;
-            return exchange.after(route.reports().failed(launch.session(), launch.fence(), outcome, detail))
-                    .compose(report -> launch.isNew() ? freeSeat(launch) : Future.succeededFuture());
-        }
-
-        /** Goes through the brokers, since another gateway may represent the host. Spares a later launch. */
-        private Future<Void> freeSeat(Launch launch) {
-            EndOwnSessionRequest request = EndOwnSessionRequest.newBuilder()
-                    .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
-                    .setSession(launch.session())
-                    .setRequestId(UUID.randomUUID().toString())
-                    .build();
-            return LaunchState.of(launch, exchange, route.brokers())
-                    .compose(state -> SEATED.contains(state)
-                            ? exchange.after(
-                                    route.brokers().callAsync(LogonServiceGrpc.getEndOwnSessionMethod(), request))
-                            : Future.succeededFuture())
-                    .onFailure(cause ->
-                            LOG.warn("could not free the seat of session={}: {}", launch, CallFailures.message(cause)))
-                    .mapEmpty();
+        private AgentlessSeat seat() {
+            return new AgentlessSeat(route.brokers(), route.reports(), exchange, visitor, opened.orElseThrow());
         }
 
         @Override
