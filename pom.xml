@@ -24,6 +24,7 @@
     <module>proto/internal</module>
     <module>broker-core</module>
     <module>broker-node/common</module>
+    <module>broker-node/testing</module>
     <module>broker-node/rdp</module>
     <module>broker-node/web</module>
     <module>broker-node/server</module>
@@ -255,6 +256,11 @@
         <version>${project.version}</version>
       </dependency>
       <!-- Test fixtures that other modules use. -->
+      <dependency>
+        <groupId>io.usher</groupId>
+        <artifactId>usher-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.usher</groupId>
         <artifactId>usher-common</artifactId>

@@ -69,6 +69,11 @@
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
+      <artifactId>usher-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
       <artifactId>usher-rdp</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

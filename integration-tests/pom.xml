@@ -32,6 +32,10 @@
       <groupId>io.usher</groupId>
       <artifactId>usher-proto</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-testing</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>com.github.spotbugs</groupId>

@@ -84,6 +84,11 @@
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
+      <artifactId>usher-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
       <artifactId>usher-web</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

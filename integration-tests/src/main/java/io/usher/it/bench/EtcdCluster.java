@@ -11,7 +11,7 @@ import io.usher.it.cluster.LinkState;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.PeerProxies;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

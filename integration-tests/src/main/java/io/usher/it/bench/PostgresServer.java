@@ -2,7 +2,7 @@ package io.usher.it.bench;
 
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.usher.it.cluster;
 
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.usher.it.desktops;
 import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.usher.it.signin.Nginx;
 import io.usher.it.signin.Slapd;
 import io.usher.it.signin.TestCertificate;
 import io.usher.it.signin.TestProvider;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import io.usher.it.signin.TestCertificate;
 import io.usher.it.signin.TestDirectory;
 import io.usher.it.signin.TestProvider;
 import io.usher.node.tls.ReloadedTls;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -8,7 +8,7 @@ import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.Farm;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

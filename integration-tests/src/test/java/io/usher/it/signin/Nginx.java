@@ -1,7 +1,7 @@
 package io.usher.it.signin;
 
 import io.usher.it.cluster.OsProcess;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

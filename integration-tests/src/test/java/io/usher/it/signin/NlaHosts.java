@@ -5,7 +5,7 @@ import com.google.common.io.BaseEncoding;
 import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

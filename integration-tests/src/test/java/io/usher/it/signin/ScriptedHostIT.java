@@ -10,7 +10,7 @@ import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.usher.node.gateway.directory.DirectorySettings;
 import io.usher.node.oidc.ProviderProbe;
 import io.usher.node.siteconfig.ProbeSteps;
 import io.usher.node.siteconfig.ProbeSteps.Step;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

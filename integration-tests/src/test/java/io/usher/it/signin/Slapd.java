@@ -3,7 +3,7 @@ package io.usher.it.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.cluster.OsProcess;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

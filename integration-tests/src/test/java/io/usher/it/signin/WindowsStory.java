@@ -15,7 +15,7 @@ import io.usher.node.nla.NlaClient;
 import io.usher.node.nla.NlaException;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.pki.Authority;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;

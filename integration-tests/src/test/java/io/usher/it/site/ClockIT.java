@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.usher.it.cluster.OwnClock;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.TlsDirectory;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.usher.it.signin.Slapd;
 import io.usher.it.signin.TestProvider;
 import io.usher.node.tls.TrustSource;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.net.CookieManager;
 import java.net.Socket;
 import java.net.URI;

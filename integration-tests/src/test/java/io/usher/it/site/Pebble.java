@@ -7,7 +7,7 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.tls.ReloadedTls;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -27,7 +27,7 @@ import io.usher.node.pki.Purpose;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.codec.SnapshotCodec;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

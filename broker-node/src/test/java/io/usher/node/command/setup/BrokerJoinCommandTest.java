@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.config.Address;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.usher.node.gateway.portal.AccessPaths.Way;
 import io.usher.node.gateway.process.GatewayProcess;
-import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SessionServiceGrpc;
+import io.usher.testing.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;

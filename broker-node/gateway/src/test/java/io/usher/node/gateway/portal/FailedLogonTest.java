@@ -8,12 +8,12 @@ import static io.usher.node.rdp.RdpBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
-import io.usher.node.wire.FreePorts;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.LaunchFailure;
 import io.usher.proto.v1.ReportLogonResponse;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Session;
+import io.usher.testing.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package io.usher.node.gateway.portal;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfiguration;
 import io.usher.node.gateway.process.GatewayProcess;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;

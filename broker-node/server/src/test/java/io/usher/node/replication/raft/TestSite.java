@@ -45,7 +45,7 @@ import io.usher.node.replication.SnapshotSettings;
 import io.usher.node.replication.StorageSettings;
 import io.usher.node.replication.Submission;
 import io.usher.node.replication.storage.StorageDirectory;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

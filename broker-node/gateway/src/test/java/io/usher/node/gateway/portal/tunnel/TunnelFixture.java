@@ -15,7 +15,7 @@ import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.rdp.FirstPacket;
 import io.usher.node.tls.ReloadedTls;
-import io.usher.node.wire.FreePorts;
+import io.usher.testing.FreePorts;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
