@@ -31,6 +31,7 @@
     <module>broker-node/agent</module>
     <module>broker-node/gateway</module>
     <module>broker-node/cli</module>
+    <module>broker-node/installer</module>
     <module>broker-node</module>
     <module>integration-tests</module>
   </modules>
@@ -252,6 +253,11 @@
       </dependency>
       <dependency>
         <groupId>io.usher</groupId>
+        <artifactId>usher-installer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.usher</groupId>
         <artifactId>usher-broker-node</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -294,6 +300,12 @@
       <dependency>
         <groupId>io.usher</groupId>
         <artifactId>usher-gateway</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.usher</groupId>
+        <artifactId>usher-installer</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

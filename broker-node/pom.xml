@@ -12,7 +12,7 @@
 
   <artifactId>usher-broker-node</artifactId>
   <name>Usher broker node</name>
-  <description>Assembles server, agent, gateway and CLI into the program usher and its installation.</description>
+  <description>Assembles server, agent, gateway, CLI and installer into the program usher and its installation.</description>
 
   <dependencies>
     <dependency>
@@ -26,6 +26,10 @@
     <dependency>
       <groupId>io.usher</groupId>
       <artifactId>usher-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-installer</artifactId>
     </dependency>
     <dependency>
       <groupId>io.usher</groupId>
@@ -58,6 +62,12 @@
     <dependency>
       <groupId>io.usher</groupId>
       <artifactId>usher-gateway</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-installer</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

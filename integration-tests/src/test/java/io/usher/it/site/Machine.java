@@ -30,8 +30,8 @@ record Machine(String name, Path root, String address) {
     /** @param agentFlags added to the command line of the agent's service */
     Machine install(String agentFlags) throws IOException {
         Path programs = Files.createDirectories(root.resolve("programs"));
-        Path systemctl =
-                Path.of(System.getProperty("usher.source"), "broker-node/src/test/resources/systemd/systemctl");
+        Path systemctl = Path.of(
+                System.getProperty("usher.source"), "broker-node/installer/src/test/resources/systemd/systemctl");
         writeProgram(programs.resolve("systemctl"), Files.readString(systemctl));
         writeProgram(programs.resolve("journalctl"), "#!/bin/sh\ntail -n 20 \"$(dirname \"$0\")/$2.log\"\n");
         Files.createDirectories(root.resolve("run/systemd/system"));
