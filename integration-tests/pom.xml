@@ -77,6 +77,18 @@
     </dependency>
 
     <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-gateway</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-web</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>

@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.usher</groupId>
+      <artifactId>usher-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

@@ -9,7 +9,7 @@ import io.usher.it.cluster.TestCluster;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
-import io.usher.it.signin.TestCertificate;
+import io.usher.testing.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

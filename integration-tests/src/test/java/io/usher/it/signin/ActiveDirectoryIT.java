@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.usher.it.browser.BrowserScript;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
+import io.usher.node.gateway.config.GatewayFile;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
 import io.usher.node.gateway.directory.Person;

@@ -2,6 +2,7 @@ package io.usher.it.signin;
 
 import io.usher.it.cluster.OsProcess;
 import io.usher.testing.FreePorts;
+import io.usher.testing.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

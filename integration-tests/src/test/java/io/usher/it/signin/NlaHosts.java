@@ -6,6 +6,7 @@ import io.usher.it.cluster.Closing;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
 import io.usher.testing.FreePorts;
+import io.usher.testing.TestCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,4 @@
-/**
- * Signing in at the portal: a directory and an OpenID Connect provider for tests, and the gateway's clients of both.
- */
+/** Signing in against real servers: OpenLDAP, Samba, nginx and hosts that require NLA. */
 @NullMarked
 package io.usher.it.signin;
 

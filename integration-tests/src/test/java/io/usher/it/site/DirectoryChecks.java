@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.usher.it.signin.Slapd;
-import io.usher.it.signin.TestProvider;
+import io.usher.node.oidc.TestProvider;
 import io.usher.node.tls.TrustSource;
 import io.usher.testing.FreePorts;
 import java.net.CookieManager;

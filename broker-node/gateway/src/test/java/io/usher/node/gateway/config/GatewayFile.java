@@ -1,8 +1,6 @@
-package io.usher.it.signin;
+package io.usher.node.gateway.config;
 
 import io.usher.node.config.option.Sources;
-import io.usher.node.gateway.config.GatewayConfiguration;
-import io.usher.node.gateway.config.PortalConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads a way to sign in as a gateway does. */
-final class GatewayFile {
+public final class GatewayFile {
     private GatewayFile() {}
 
-    static PortalConfig portal(String signIn, Path folder) throws IOException {
+    public static PortalConfig portal(String signIn, Path folder) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("gateway.yaml"), "portal: {listen: '127.0.0.1:8443'}\nsign-in:\n" + signIn);
         return new GatewayConfiguration()

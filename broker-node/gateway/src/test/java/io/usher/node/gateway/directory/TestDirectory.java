@@ -1,4 +1,4 @@
-package io.usher.it.signin;
+package io.usher.node.gateway.directory;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -9,8 +9,8 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.OperationType;
 import com.unboundid.ldap.sdk.RDN;
 import io.usher.node.files.SecretSource;
-import io.usher.node.gateway.directory.DirectorySettings;
 import io.usher.node.tls.TrustSource;
+import io.usher.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -108,16 +108,16 @@ public final class TestDirectory implements AutoCloseable {
                 """.formatted(address("ldaps"), certificate.authority(), BASE, SEARCH_ACCOUNT, passwordFile());
     }
 
-    /** @param listener "ldaps", "ldap" with StartTLS, or "plain" without */
-    URI address(String listener) {
+    /** The address of a listener: "ldaps", "ldap" with StartTLS, or "plain" without. */
+    public URI address(String listener) {
         return URI.create(listener.replace("plain", "ldap") + "://" + host + ":" + server.getListenPort(listener));
     }
 
-    Path passwordFile() {
+    public Path passwordFile() {
         return certificate.folder().resolve("directory.password");
     }
 
-    DirectorySettings settings(URI... servers) {
+    public DirectorySettings settings(URI... servers) {
         return settings(
                 new DirectorySettings.SearchAccount(SEARCH_ACCOUNT, new SecretSource.InFile(passwordFile())), servers);
     }

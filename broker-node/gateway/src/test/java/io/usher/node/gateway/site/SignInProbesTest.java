@@ -1,10 +1,13 @@
-package io.usher.it.signin;
+package io.usher.node.gateway.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.gateway.config.GatewayFile;
 import io.usher.node.gateway.directory.DirectoryProbe;
 import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.gateway.directory.TestDirectory;
 import io.usher.node.oidc.ProviderProbe;
+import io.usher.node.oidc.TestProvider;
 import io.usher.node.siteconfig.ProbeSteps;
 import io.usher.node.siteconfig.ProbeSteps.Step;
 import io.usher.testing.FreePorts;

@@ -1,15 +1,15 @@
-package io.usher.it.signin;
+package io.usher.node.oidc;
 
+import static io.usher.node.oidc.TestProvider.CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.usher.node.oidc.OidcClient;
+import io.usher.node.files.SecretSource;
 import io.usher.node.oidc.OidcClient.SignedIn;
 import io.usher.node.oidc.OidcClient.Start;
-import io.usher.node.oidc.Refreshed;
-import io.usher.node.oidc.TokenException;
 import io.usher.node.tls.ReloadedTls;
+import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A gateway signs people in at a provider. */
 class OidcClientTest {
     private static final URI BACK = URI.create("https://desktops.example.net/signed-in");
+    private static final String USER_CLAIM = "preferred_username";
 
     @TempDir
     private Path folder;
@@ -57,7 +58,24 @@ class OidcClientTest {
     }
 
     private OidcClient anotherGateway() throws IOException {
-        return new OidcClient(GatewayFile.portal(provider.yaml(), folder).oidc().orElseThrow());
+        return client(tokens(provider, CLIENT, USER_CLAIM), List.of(), true, Optional.empty());
+    }
+
+    private OidcClient client(
+            OidcSettings tokens, List<String> domains, boolean usesUserInfo, Optional<String> windowsClaim)
+            throws IOException {
+        Optional<SecretSource> secret = Optional.of(new SecretSource.InFile(provider.secretFile()));
+        return new OidcClient(
+                new OidcClientSettings(tokens, secret, List.of("profile"), domains, usesUserInfo, windowsClaim));
+    }
+
+    private static OidcSettings tokens(TestProvider issuer, String clientId, String userClaim) {
+        return new OidcSettings(
+                issuer.issuer(),
+                clientId,
+                Optional.of(new TrustSource.InFile(issuer.authority())),
+                userClaim,
+                "groups");
     }
 
     /** Fills in the form, and returns the parameters with which the browser comes back. */
@@ -107,17 +125,16 @@ class OidcClientTest {
         Optional<String> idToken = Optional.of(signIn().idToken());
 
         try (TestProvider next = TestProvider.start("127.0.0.1", Files.createDirectory(folder.resolve("next")))) {
-            for (String yaml : List.of(next.yaml(), provider.yaml().replaceFirst("client-id: .*", "client-id: new"))) {
-                var settings = GatewayFile.portal(yaml, folder).oidc().orElseThrow();
-                assertThat(new OidcClient(settings).signOut(idToken, BACK)).isEmpty();
+            for (OidcSettings tokens : List.of(tokens(next, CLIENT, USER_CLAIM), tokens(provider, "new", USER_CLAIM))) {
+                OidcClient changed = client(tokens, List.of(), true, Optional.empty());
+                assertThat(changed.signOut(idToken, BACK)).isEmpty();
             }
         }
     }
 
     @Test
     void aClaimNamesTheWindowsAccount() throws Exception {
-        String yaml = provider.yaml() + "    windows-claim: account\n";
-        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        gateway = client(tokens(provider, CLIENT, USER_CLAIM), List.of(), true, Optional.of("account"));
         assertThat(signIn().windowsAccount()).isEmpty();
 
         provider.changeIdTokens(claims -> claims.claim("account", "ACME\\müller"));
@@ -131,8 +148,7 @@ class OidcClientTest {
     @Test
     void aGuestWithTheNameOfAColleagueIsRefused() throws Exception {
         assertRefused("sign-in.oidc.domains", claims -> claims.claim("preferred_username", "vera@corp.example"));
-        String yaml = provider.yaml() + "    domains: [corp.example]\n";
-        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        gateway = client(tokens(provider, CLIENT, USER_CLAIM), List.of("corp.example"), true, Optional.empty());
 
         for (String guest : List.of("vera@partner.example", "PARTNER\\vera", "vera@partner.example@corp.example")) {
             assertRefused("sign-in.oidc.domains", claims -> claims.claim("preferred_username", guest));
@@ -175,7 +191,7 @@ class OidcClientTest {
         assertRefused("another sign-in", token -> token.claim("nonce", "other"));
         assertRefused("another sign-in", token -> token.claim("nonce", null));
         assertRefused("aud", token -> token.audience("other"));
-        assertRefused("a client other than", token -> token.audience(List.of(TestProvider.CLIENT, "other")));
+        assertRefused("a client other than", token -> token.audience(List.of(CLIENT, "other")));
         assertRefused("a client other than", token -> token.claim("azp", "other"));
         assertRefused("iss", token -> token.issuer("https://other.example"));
         assertRefused(
@@ -232,8 +248,7 @@ class OidcClientTest {
         provider.refuseUserInfo();
         assertRefused("set sign-in.oidc.userinfo to false", token -> token.claim("groups", null));
 
-        String yaml = provider.yaml() + "    userinfo: false\n";
-        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        gateway = client(tokens(provider, CLIENT, USER_CLAIM), List.of(), false, Optional.empty());
         assertThat(signIn().groups()).isEmpty();
     }
 
@@ -245,8 +260,7 @@ class OidcClientTest {
 
     @Test
     void refusesAnEmailAddressThatIsNotVerified() throws Exception {
-        String yaml = provider.yaml() + "    user-claim: email\n    domains: [corp.example]\n";
-        gateway = new OidcClient(GatewayFile.portal(yaml, folder).oidc().orElseThrow());
+        gateway = client(tokens(provider, CLIENT, "email"), List.of("corp.example"), true, Optional.empty());
         String email = "vera@corp.example";
 
         for (Object no : List.of(false, "false")) {

@@ -1,4 +1,4 @@
-package io.usher.it.signin;
+package io.usher.node.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,6 +19,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.usher.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -159,7 +160,7 @@ public final class TestProvider implements AutoCloseable {
         return certificate.authority();
     }
 
-    Path secretFile() {
+    public Path secretFile() {
         return certificate.folder().resolve("oidc.secret");
     }
 

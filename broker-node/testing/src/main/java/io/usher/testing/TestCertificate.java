@@ -1,4 +1,4 @@
-package io.usher.it.signin;
+package io.usher.testing;
 
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
@@ -30,7 +30,7 @@ public record TestCertificate(Path folder, SSLContext context) {
     }
 
     /** For servers with GnuTLS, which cannot read the JDK's encoding of elliptic curve keys. */
-    static TestCertificate withRsa(String host, Path parent) throws IOException, GeneralSecurityException {
+    public static TestCertificate withRsa(String host, Path parent) throws IOException, GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         return of(host, parent, generator.generateKeyPair());

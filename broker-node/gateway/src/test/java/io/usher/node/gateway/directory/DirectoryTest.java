@@ -1,6 +1,6 @@
-package io.usher.it.signin;
+package io.usher.node.gateway.directory;
 
-import static io.usher.it.signin.TestDirectory.BASE;
+import static io.usher.node.gateway.directory.TestDirectory.BASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,11 +14,9 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
-import io.usher.node.gateway.directory.Directory;
-import io.usher.node.gateway.directory.DirectoryException;
-import io.usher.node.gateway.directory.DirectorySettings;
+import io.usher.node.gateway.config.GatewayFile;
 import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
-import io.usher.node.gateway.directory.Person;
+import io.usher.testing.TestCertificate;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
