@@ -47,6 +47,7 @@ package_of() {
   case "$1" in
     jdk) newest_choice openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless default-jdk-headless ;;
     dpkg-deb) echo dpkg ;;
+    ansible-playbook) echo ansible-core ;;
     rpmbuild) echo rpm ;;
     fusermount3) echo fuse3 ;;
     firefox) newest_choice firefox-esr firefox ;;
