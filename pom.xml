@@ -38,7 +38,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Same sources, same bytes: every archive carries this time. Raise it at a release. -->
+    <!-- Same sources, same bytes: every archive carries this time. scripts/release sets that of the commit. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
