@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * Reopens the connections to the other brokers while the site has no primary. A failed connection increases the pause
  * before its next attempt, up to two minutes; a primary resets the pause of its own connections, but brokers that
  * return after a long partition have no primary and could not elect one before.
+ *
+ * <p>{@code ReconnectorTest} checks only this logic, and does not reproduce the defect. Remove when a Ratis candidate
+ * resets the backoff of its connections before it asks for votes.
  */
 final class Reconnector {
 

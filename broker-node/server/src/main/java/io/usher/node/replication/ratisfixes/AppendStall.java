@@ -6,6 +6,9 @@ import java.time.Duration;
  * Notices that the connection for log entries is dead although the other broker answers heartbeats, which have a
  * connection of their own. Ratis 3.3 would repeat the entries over the dead connection until TCP gives it up, after a
  * quarter of an hour. Not thread-safe.
+ *
+ * <p>Reproduced by {@code DeadConnectionTest}. Remove when Ratis replaces a connection on which append requests stay
+ * unanswered, even while heartbeats succeed.
  */
 final class AppendStall {
 

@@ -5,8 +5,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a secondary is told the commit index without an entry. Ratis 3.3 tells it with the next entry or
- * heartbeat alone: after the last change a secondary's reads and watchers would wait for 300 ms. Can be removed when
- * {@code PromptSecondaryTest} passes without it. One thread writes, any thread asks {@link #waitMillis}.
+ * heartbeat alone: after the last change a secondary's reads and watchers would wait for 300 ms. One thread writes, any
+ * thread asks {@link #waitMillis}.
+ *
+ * <p>Reproduced by {@code PromptSecondaryTest}. Remove when Ratis sends a new commit index to idle followers without
+ * waiting for the next heartbeat.
  */
 final class CommitNotice {
 

@@ -8,7 +8,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Appends an empty entry when the confirmation of the last one was lost with a connection. Ratis 3.3 does not ask for
  * that confirmation again: followers repeat it with the next entry, and the batcher writes the next entry only after
- * the commit of the last one. Can be removed when {@code LostConfirmationTest} passes without it. For one thread.
+ * the commit of the last one. For one thread.
+ *
+ * <p>Reproduced by {@code LostConfirmationTest}. Remove together with {@code TrailingEntry}, which names the fix that
+ * Ratis needs.
  */
 public final class CommitWatch {
 

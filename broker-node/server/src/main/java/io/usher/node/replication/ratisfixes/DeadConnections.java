@@ -4,7 +4,12 @@ import java.io.IOException;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerRpc;
 
-/** Replaces connections of Ratis that are dead. */
+/**
+ * Replaces connections of Ratis that are dead.
+ *
+ * <p>No test reproduces the wait that the interrupt avoids: {@code DeadConnectionTest} passes without the interrupt.
+ * Remove when Ratis can reset a connection without waiting for the old one to shut down.
+ */
 public final class DeadConnections {
 
     private DeadConnections() {}

@@ -6,8 +6,10 @@ import org.apache.ratis.util.AwaitForSignal;
 
 /**
  * A signal that is kept until the next wait. The signal in Ratis 3.3 is lost if it arrives between the check for work
- * and the wait, and an entry is then sent with the next heartbeat. Can be removed when {@code KeptSignalTest} passes
- * with the class of Ratis. Thread-safe; one thread waits.
+ * and the wait, and an entry is then sent with the next heartbeat. Thread-safe; one thread waits.
+ *
+ * <p>Reproduced by {@code KeptSignalTest} with {@link AwaitForSignal} in place of this class; no test provokes the race
+ * in a running broker. Remove when that class keeps a signal that arrives before the wait.
  */
 final class KeptSignal extends AwaitForSignal {
 

@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 /**
  * Reopens the connections to brokers that were unreachable. TCP repeats lost packets after pauses that double, and
  * Ratis 3.3 waits for that: after an outage a connection would stay silent for as long again, and one that a firewall
- * has forgotten would stay silent for a quarter of an hour. Can be removed when {@code PartitionIT} passes without it.
- * Thread-safe.
+ * has forgotten would stay silent for a quarter of an hour. Thread-safe.
+ *
+ * <p>Reproduced by {@code PartitionIT}. Remove when Ratis detects a silent connection within seconds, for example with
+ * keepalive pings, and reconnects as soon as the peer is reachable.
  */
 public final class LostContacts {
 

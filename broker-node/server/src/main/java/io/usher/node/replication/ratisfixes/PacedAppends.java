@@ -17,9 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds back the next entries until a large append request is answered. Ratis 3.3 sends them at once. Over a slow line
  * its thread then waits until the large request has left, and sends no heartbeats meanwhile: the other broker seems
- * lost, its connections are reopened, and the request starts again, forever. Also replaces a connection over which no
- * entries are answered ({@link AppendStall}). Can be removed when {@code SlowLineTest} and {@code DeadConnectionTest}
- * pass without it. Sends {@link CommitNotice}s, too. Ratis creates this type from the name of the class.
+ * lost, its connections are reopened, and the request starts again, forever. Ratis creates this type from the name of
+ * the class.
+ *
+ * <p>Reproduced by {@code SlowLineTest}. Remove the pacing when {@link GrpcLogAppender} keeps sending heartbeats while
+ * its stream is not ready for more entries.
+ *
+ * <p>Also keeps the appender from spinning while a follower is down and there is nothing to send. Reproduced by
+ * {@code AbsentSecondaryTest}. Remove that when Ratis waits for the next heartbeat in this case.
+ *
+ * <p>The class itself is needed for as long as it installs {@link AppendStall}, {@link CommitNotice} or
+ * {@link KeptSignal}.
  */
 public final class PacedAppends implements RpcType {
 

@@ -13,7 +13,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the connections open over which this broker would ask for votes. Ratis 3.3 opens them with the first request.
  * On a busy machine that took half a second: long enough for the next survivor of a primary to stand, too, and to split
- * the votes. Can be removed when {@code FailoverBench} shows the same times without it. Not thread-safe.
+ * the votes. Not thread-safe.
+ *
+ * <p>No test reproduces the delay; compare the times of {@code FailoverBench} with and without this class. Remove when
+ * Ratis followers keep their connections to the other voters open.
  */
 public final class VoteConnections {
 

@@ -12,7 +12,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Lets this broker answer requests for votes while it is being added, which Ratis 3.3 refuses (see
- * {@link JoiningVoters}). Can be removed when {@code GrowthTest} passes without it. Thread-safe.
+ * {@link JoiningVoters}). Thread-safe.
+ *
+ * <p>Reproduced by {@code GrowthTest}. Remove together with {@link JoiningVoters}, which names the fix that Ratis
+ * needs.
  */
 public final class VoteRequests implements ServerInterceptor {
 

@@ -9,7 +9,10 @@ import org.apache.ratis.server.leader.LogAppender;
  * Tells the leader that the listeners of its group have caught up. Ratis 3.3 waits until added listeners have caught
  * up, and then does not record it, although it does so for voters. As long as such a listener is down, no other member
  * could be added; and a failed addition would stop the replication of the log to it, dead or alive. The next leader
- * treats all members as caught up. Can be removed when {@code StandbyGroupTest} passes without it.
+ * treats all members as caught up.
+ *
+ * <p>Reproduced by {@code StandbyGroupTest}. Remove when Ratis marks added listeners as caught up, as it does added
+ * voters.
  */
 public final class CaughtUpListeners {
 

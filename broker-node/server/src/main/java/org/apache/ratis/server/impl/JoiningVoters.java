@@ -8,8 +8,9 @@ import org.apache.ratis.server.RaftServer;
  * Lets a server vote while it is being promoted to voter. Ratis 3.3 makes it refuse until the change of the group is
  * complete, and counts the refusal anyway: a leader that loses the leadership in the middle of the change could not get
  * it back, and no other server could win it, permanently when a group grows from one server to two. In Raft every
- * server answers a request for a vote by the length of the logs, and the candidate decides whose votes count. Can be
- * removed when {@code GrowthTest} passes without it.
+ * server answers a request for a vote by the length of the logs, and the candidate decides whose votes count.
+ *
+ * <p>Reproduced by {@code GrowthTest}. Remove when a Ratis listener answers requests for votes as a follower does.
  */
 public final class JoiningVoters {
 

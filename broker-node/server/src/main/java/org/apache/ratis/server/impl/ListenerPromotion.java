@@ -7,8 +7,10 @@ import org.apache.ratis.server.RaftServer;
 /**
  * Resolves a deadlock of Ratis 3.3 in a listener that becomes a voter. The thread that appends the new configuration
  * holds the server's lock while it waits for the listener's election timer to end. If that timer has just fired, it
- * waits for the same lock. A stopped timer does nothing once it has the lock, so it is safe not to wait for it. Can be
- * removed when {@code ListenerPromotionTest} passes without it.
+ * waits for the same lock. A stopped timer does nothing once it has the lock, so it is safe not to wait for it.
+ *
+ * <p>Reproduced by {@code ListenerPromotionTest}. Remove when Ratis no longer holds the server's lock while it waits
+ * for a {@code FollowerState} to stop.
  */
 public final class ListenerPromotion {
 

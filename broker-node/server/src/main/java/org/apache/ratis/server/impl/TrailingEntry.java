@@ -11,7 +11,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * Appends an empty entry after the last one of a leader. When a confirmation is lost with a connection, Ratis 3.3
  * treats its entry as sent, and a follower confirms only entries that are new to it: without another entry, the last
  * one would never be committed. Sending it again would not help: a follower confirms a duplicate entry even before the
- * entry is on its disk. Can be removed when {@code LostConfirmationTest} passes without it.
+ * entry is on its disk.
+ *
+ * <p>Reproduced by {@code LostConfirmationTest}. Remove when a Ratis leader learns a follower's durable match index
+ * without a new entry, for example from the reply to a heartbeat.
  */
 public final class TrailingEntry {
 

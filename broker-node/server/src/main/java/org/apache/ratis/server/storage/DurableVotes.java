@@ -9,8 +9,10 @@ import org.apache.ratis.util.function.CheckedRunnable;
 
 /**
  * Makes the term and the vote durable before Ratis acts on them. Ratis 3.3 renames their file without syncing the
- * directory, so a power cut can undo a vote: two primaries in one term, and acknowledged commands lost. Can be removed
- * when {@code PowerCutTest} passes without it. Thread-safe.
+ * directory, so a power cut can undo a vote: two primaries in one term, and acknowledged commands lost. Thread-safe.
+ *
+ * <p>Reproduced by {@code PowerCutTest}, which runs with {@code scripts/test --release}. Remove when Ratis syncs the
+ * directory after it renames the metadata file.
  */
 public final class DurableVotes extends RaftStorageMetadataFileImpl {
     private final CheckedRunnable<IOException> syncDirectory;
