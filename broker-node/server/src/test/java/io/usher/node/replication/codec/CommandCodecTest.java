@@ -23,9 +23,10 @@ import io.usher.proto.internal.v1.Envelope;
 import io.usher.proto.internal.v1.ExpireLeasesCommand;
 import io.usher.proto.internal.v1.PoolSettingsRecord;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,6 +43,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CommandCodecTest {
 
     private static final Optional<RequestId> REQUEST = Optional.of(new RequestId("request-1"));
+
+    private static final Path GOLDEN = Path.of("src/test/resources/io/usher/node/replication/codec/commands.hex");
+
+    /** {@code -Dusher.transcripts=rewrite} adds the bytes of new commands, and never changes those of others. */
+    @BeforeAll
+    static void addNewCommands() throws IOException {
+        if (System.getProperty("usher.transcripts", "compare").equals("rewrite")) {
+            Map<String, String> added = encodedSamples();
+            added.keySet().removeAll(golden().keySet());
+            List<String> lines = added.entrySet().stream()
+                    .map(entry -> entry.getKey() + " " + entry.getValue())
+                    .toList();
+            Files.write(GOLDEN, lines, StandardOpenOption.APPEND);
+        }
+    }
 
     static List<Command> commands() {
         return Samples.commands();
@@ -77,12 +94,16 @@ class CommandCodecTest {
     /** Whoever changes the format on purpose takes the new lines over, and thinks of the logs that are out there. */
     @Test
     void writesTheBytesThatAreInTheLogsAlready() {
+        assertThat(encodedSamples()).isEqualTo(golden());
+    }
+
+    private static Map<String, String> encodedSamples() {
         Map<String, String> written = new TreeMap<>();
         for (Command command : Samples.commands()) {
             byte[] bytes = CommandCodec.encode(new Proposal(REQUEST, command)).toByteArray();
             written.put(StoredNames.of(command.getClass()), HexFormat.of().formatHex(bytes));
         }
-        assertThat(written).isEqualTo(golden());
+        return written;
     }
 
     @Test
@@ -95,11 +116,7 @@ class CommandCodecTest {
     }
 
     private static Map<String, String> golden() {
-        try (InputStream in = CommandCodecTest.class.getResourceAsStream("commands.hex")) {
-            if (in == null) {
-                return Map.of();
-            }
-            Stream<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines();
+        try (Stream<String> lines = Files.lines(GOLDEN)) {
             return lines.filter(line -> !line.startsWith("#"))
                     .map(line -> line.split(" "))
                     .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (a, b) -> a, TreeMap::new));
