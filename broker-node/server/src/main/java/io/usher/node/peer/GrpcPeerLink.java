@@ -90,7 +90,7 @@ public final class GrpcPeerLink implements PeerLink {
             if (codeOf(failure) != Status.Code.DEADLINE_EXCEEDED) {
                 return CompletableFuture.failedFuture(failure);
             }
-            channels.channel(broker.peerAddress()).enterIdle();
+            channels.drop(broker.peerAddress());
             return CompletableFuture.failedFuture(
                     new ReplicationException(Meaning.EXPIRED, "broker " + broker.id() + " did not answer in time"));
         });

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** Keeps one connection to each broker that was ever called. Thread-safe. */
 public final class PeerChannels implements AutoCloseable {
@@ -32,11 +33,18 @@ public final class PeerChannels implements AutoCloseable {
     /** More than any network between brokers takes. */
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
+    /** The same on both sides of a connection. */
+    static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+
     private final SiteId site;
+    private final boolean usesTls;
+    private final LongSupplier nanoTime;
     private final PeerCredentials<ChannelCredentials> known;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
     /** When each unreachable broker was last tried. */
     private final Map<String, Long> attempts = new ConcurrentHashMap<>();
+    /** When the connection to each broker was first opened or last dropped. */
+    private final Map<String, Long> renewals = new ConcurrentHashMap<>();
 
     /**
      * No connections yet.
@@ -45,7 +53,13 @@ public final class PeerChannels implements AutoCloseable {
      * @throws IOException when a certificate cannot be read
      */
     public PeerChannels(SiteId site, Optional<PeerTlsFiles> tls) throws IOException {
+        this(site, tls, System::nanoTime);
+    }
+
+    PeerChannels(SiteId site, Optional<PeerTlsFiles> tls, LongSupplier nanoTime) throws IOException {
         this.site = site;
+        this.usesTls = tls.isPresent();
+        this.nanoTime = nanoTime;
         known = PeerCredentials.client(tls);
     }
 
@@ -69,8 +83,24 @@ public final class PeerChannels implements AutoCloseable {
         return channel;
     }
 
+    /**
+     * Drops a connection on which a call has timed out, so that the next call opens a new one. A TLS handshake gets its
+     * full time: on a busy machine each one may take longer than a call, and none would ever complete.
+     */
+    void drop(String peerAddress) {
+        ManagedChannel channel = channel(peerAddress);
+        long now = nanoTime.getAsLong();
+        boolean awaitsHandshake = usesTls
+                && channel.getState(false) == ConnectivityState.CONNECTING
+                && now - renewals.getOrDefault(peerAddress, now) < HANDSHAKE_TIMEOUT.toNanos();
+        if (!awaitsHandshake) {
+            renewals.put(peerAddress, now);
+            channel.enterIdle();
+        }
+    }
+
     private boolean isAnotherAttemptDue(String peerAddress) {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         // Every read passes here, however long a broker is down.
         return attempts.merge(peerAddress, now, (last, next) -> next - last < PAUSE_NANOS ? last : next) == now;
     }
@@ -89,6 +119,7 @@ public final class PeerChannels implements AutoCloseable {
     }
 
     private ManagedChannel open(String address) {
+        renewals.putIfAbsent(address, nanoTime.getAsLong());
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address, known.credentials())
                 .intercept(ChannelSettings.resetGuard())
                 .intercept(SiteHeader.naming(site.value()))

@@ -67,7 +67,7 @@ public final class PeerServer implements AutoCloseable {
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxInboundMetadataSize(8 << 10)
                 .maxConcurrentCallsPerConnection(256)
-                .handshakeTimeout(5, TimeUnit.SECONDS)
+                .handshakeTimeout(PeerChannels.HANDSHAKE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .permitKeepAliveTime(5, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .build();
