@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 final class LocalSite {
 
     static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+    /** Without the optimizing compiler, four JVMs on a small machine start much sooner. */
     static final List<String> JVM_OPTIONS =
-            List.of("-XX:+UseSerialGC", "-Xmx512m", "--enable-native-access=ALL-UNNAMED");
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "--enable-native-access=ALL-UNNAMED");
 
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(1);
