@@ -37,7 +37,7 @@ unit_tests() {
 
 # The same, and then a command in the place of the group that ends first. Usage: unit_tests_then COMMAND GOAL...
 unit_tests_then() {
-  local status=0 longer_group group=broker-node/server,broker-node/gateway,broker-node/agent,broker-node/common
+  local status=0 longer_group group=broker-node/server,broker-node/gateway,broker-node/common
   maven --projects "!${group//,/,!}" "${@:2}" &
   longer_group=$!
   maven --projects "$group" "${@:2}" || status=1
