@@ -62,7 +62,8 @@ public final class Campaign {
         Iterator<Step> steps = plan(seed).stream()
                 .takeWhile(step -> end - System.nanoTime() > 0)
                 .iterator();
-        Round.Verdict verdict = new Round(place, seed, out).play(Round.brokers().withBrokers(brokers), steps);
+        Round round = new Round(place, seed, Round.Load.HEAVY, out);
+        Round.Verdict verdict = round.play(Round.brokers().withBrokers(brokers), steps);
         operations += verdict.operations();
         verdict.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
         out.accept("  " + verdict.operations() + " operations, "

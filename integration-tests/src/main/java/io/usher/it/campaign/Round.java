@@ -30,11 +30,10 @@ final class Round {
     static final String STUCK = "the site did not recover";
 
     private static final HostFleet.Shape HOSTS = new HostFleet.Shape(3, Farm.POOL, 6);
-    private static final Workload.Pace PACE = new Workload.Pace(20, Duration.ofMillis(150));
-    private static final int CLIENTS = 3;
 
     private final Path folder;
     private final long seed;
+    private final Load load;
     private final Consumer<String> progress;
     private final List<Fault> injected = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
@@ -42,10 +41,19 @@ final class Round {
     /** What a round has done and found. */
     record Verdict(List<Fault> faults, int operations, Coverage coverage, List<Violation> violations) {}
 
+    /** The clients of a round. There are more users than seats, so that some are refused. */
+    record Load(int clients, Workload.Pace pace) {
+        /** Leaves CPU time for other tests. */
+        static final Load LIGHT = new Load(3, new Workload.Pace(20, Duration.ofMillis(150)));
+        /** Several requests are in flight whenever a fault begins. */
+        static final Load HEAVY = new Load(24, new Workload.Pace(20, Duration.ofMillis(20)));
+    }
+
     /** @param seed of the workload */
-    Round(Path folder, long seed, Consumer<String> progress) {
+    Round(Path folder, long seed, Load load, Consumer<String> progress) {
         this.folder = folder;
         this.seed = seed;
+        this.load = load;
         this.progress = progress;
     }
 
@@ -87,7 +95,7 @@ final class Round {
         RecordingClient administrator = run.client();
         Farm.setLeases(administrator, Duration.ofSeconds(8), Duration.ofSeconds(12));
         run.watch(Farm.setUp(administrator, Pool.newBuilder()));
-        try (Workload people = new Workload(run.clients(CLIENTS), run.hosts(HOSTS), PACE, seed)) {
+        try (Workload people = new Workload(run.clients(load.clients()), run.hosts(HOSTS), load.pace(), seed)) {
             LoadedSite site = new LoadedSite(cluster, people);
             Injector injector = new Injector(site, violations::add);
             site.awaitRecovery();

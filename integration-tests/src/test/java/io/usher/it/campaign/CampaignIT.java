@@ -68,7 +68,7 @@ class CampaignIT {
     }
 
     private Round.Verdict play(ClusterBuilder brokers, List<Step> steps) {
-        return new Round(site.folder(), SEED, System.out::println).play(brokers, steps.iterator());
+        return new Round(site.folder(), SEED, Round.Load.LIGHT, System.out::println).play(brokers, steps.iterator());
     }
 
     private static List<Step> only(Fault fault) {
