@@ -7,6 +7,7 @@ import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.StateDigestAt;
 import io.usher.node.replication.client.Replica;
+import io.usher.node.replication.divergence.DigestQueue;
 import io.usher.node.replication.divergence.OwnFingerprints;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import org.apache.ratis.server.RaftServer;
 /** Computes the digest of a replica's state. Thread-safe. */
 final class Digests implements OwnFingerprints {
 
-    /** For a revision that another broker expects within a second. */
+    /** For a revision that another broker expects within a second, and again for its turn in the queue. */
     private static final Duration WAIT = Duration.ofSeconds(3);
 
     /** More than are applied while a question waits. Each awaited revision takes memory until it is reached. */
@@ -32,10 +33,8 @@ final class Digests implements OwnFingerprints {
     private final Snapshots snapshots;
     private final Supplier<Optional<RaftServer.Division>> division;
 
-    /** Serves all questions while a site is idle. */
-    private volatile Computed latest = new Computed(-1, Fingerprint.UNKNOWN, Duration.ZERO);
-
-    private record Computed(long revision, Fingerprint fingerprint, Duration cost) {}
+    /** Not on the reply threads: the digest of a large site takes seconds. */
+    private final DigestQueue queue = new DigestQueue(Digests::startThread);
 
     Digests(Replica replica, Snapshots snapshots, Supplier<Optional<RaftServer.Division>> division) {
         this.replica = replica;
@@ -43,12 +42,18 @@ final class Digests implements OwnFingerprints {
         this.division = division;
     }
 
+    private static void startThread(Runnable work) {
+        Thread thread = new Thread(work, "digests");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     CompletionStage<StateDigestAt> at(long minRevision, Deadline deadline) {
         return replica.captureAt(minRevision)
                 .orTimeout(Math.max(0, deadline.remaining().toMillis()), TimeUnit.MILLISECONDS)
-                // Not on the reply threads: the digest of a large site takes seconds.
-                .thenApplyAsync(
-                        capture -> new StateDigestAt(capture.position().index(), StateDigest.of(capture.image())))
+                .thenCompose(capture -> digest(capture, deadline)
+                        .thenApply(found -> new StateDigestAt(
+                                capture.position().index(), found.digest().orElseThrow(Digests::busy))))
                 .exceptionally(failure -> {
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     throw cause instanceof TimeoutException
@@ -65,14 +70,14 @@ final class Digests implements OwnFingerprints {
 
     @Override
     public Duration cost() {
-        return latest.cost();
+        return queue.cost();
     }
 
     @Override
     public CompletionStage<Fingerprint> fingerprint(long revision) {
-        Computed known = latest;
-        if (known.revision() == revision) {
-            return CompletableFuture.completedFuture(known.fingerprint());
+        Optional<Fingerprint> known = queue.known(revision);
+        if (known.isPresent()) {
+            return CompletableFuture.completedFuture(known.get());
         }
         // Not on the thread of a connection: a copy of the state and the log both take locks.
         return CompletableFuture.completedFuture(revision).thenComposeAsync(this::compute);
@@ -85,18 +90,24 @@ final class Digests implements OwnFingerprints {
         }
         return replica.captureAt(revision)
                 .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApplyAsync(capture -> capture.position().index() == revision ? of(capture) : fromLog(revision))
+                .thenComposeAsync(capture -> capture.position().index() == revision
+                        ? digest(capture, Deadline.after(WAIT))
+                        : CompletableFuture.completedFuture(fromLog(revision)))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof TimeoutException
                         ? CompletableFuture.completedFuture(Fingerprint.UNKNOWN)
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private Fingerprint of(Replica.Capture capture) {
-        long began = System.nanoTime();
-        Fingerprint fingerprint = new Fingerprint(
-                OptionalLong.of(capture.position().term()), Optional.of(StateDigest.of(capture.image())));
-        latest = new Computed(capture.position().index(), fingerprint, Duration.ofNanos(System.nanoTime() - began));
-        return fingerprint;
+    /** Has only the term if other digests took until the deadline. */
+    private CompletionStage<Fingerprint> digest(Replica.Capture capture, Deadline deadline) {
+        OptionalLong term = OptionalLong.of(capture.position().term());
+        Supplier<Fingerprint> whole = () -> new Fingerprint(term, Optional.of(StateDigest.of(capture.image())));
+        return queue.submit(capture.position().index(), deadline, whole)
+                .thenApply(found -> found.orElse(new Fingerprint(term, Optional.empty())));
+    }
+
+    private static ReplicationException busy() {
+        return new ReplicationException(Meaning.EXPIRED, "this broker was busy with other digests; try again");
     }
 
     /** Below a snapshot from the primary, the log may still hold entries that were never committed. */
