@@ -1,5 +1,6 @@
 package io.usher.node.replication.divergence;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -11,9 +12,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds back the linearizable reads of a restarted broker until it has compared its state with the voters': they may
- * have been rolled back meanwhile. Missing answers prove nothing, so after a few attempts it serves. Thread-safe.
+ * have been rolled back meanwhile. Missing answers prove nothing, so it serves after a few attempts or a timeout.
+ * Thread-safe.
  */
 public final class FirstComparison {
+    /** After an outage the whole site waits, and the digests of a large one can take much longer. */
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     private static final int MAX_ATTEMPTS = 3;
     private static final Logger LOG = LoggerFactory.getLogger(FirstComparison.class);
 
@@ -27,6 +32,7 @@ public final class FirstComparison {
     private final LongSupplier applied;
     private final LongFunction<CompletionStage<Verdict>> compare;
     private final Executor nextTick;
+    private final LongSupplier nanoTime;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
 
@@ -34,16 +40,22 @@ public final class FirstComparison {
     private CompletableFuture<Verdict> attempt = CompletableFuture.completedFuture(Verdict.INCONCLUSIVE);
     private int attempts;
     private long revision;
+    private long begun;
 
     /**
      * @param applied the revision of this broker
      * @param compare compares the states at a revision
      * @param nextTick runs a task after about the time that a question to another broker takes
      */
-    public FirstComparison(LongSupplier applied, LongFunction<CompletionStage<Verdict>> compare, Executor nextTick) {
+    public FirstComparison(
+            LongSupplier applied,
+            LongFunction<CompletionStage<Verdict>> compare,
+            Executor nextTick,
+            LongSupplier nanoTime) {
         this.applied = applied;
         this.compare = compare;
         this.nextTick = nextTick;
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -52,6 +64,7 @@ public final class FirstComparison {
      */
     public CompletionStage<Void> whenPassed() {
         if (hasBegun.compareAndSet(false, true)) {
+            begun = nanoTime.getAsLong();
             tickLater();
         }
         return passed;
@@ -64,20 +77,21 @@ public final class FirstComparison {
 
     private void tick(long before) {
         long now = applied.getAsLong();
-        if (!attempt.isDone()) {
-            if (now == before && now < revision) {
-                // The site has become idle short of the revision.
-                compareAt(now);
-            }
-        } else if (attempt.join() != Verdict.INCONCLUSIVE) {
+        boolean isDone = attempt.isDone();
+        if (passed.isDone() || (isDone && attempt.join() != Verdict.INCONCLUSIVE)) {
             return;
-        } else if (attempts < MAX_ATTEMPTS) {
-            attempts++;
-            compareAt(now + (now - before) * attempts);
-        } else {
+        }
+        if ((isDone && attempts == MAX_ATTEMPTS) || nanoTime.getAsLong() - begun >= TIMEOUT.toNanos()) {
             LOG.info("no majority has confirmed or refuted the state of this broker; serving, and comparing later");
             passed.complete(null);
             return;
+        }
+        if (isDone) {
+            attempts++;
+            compareAt(now + (now - before) * attempts);
+        } else if (now == before && now < revision) {
+            // The site has become idle short of the revision.
+            compareAt(now);
         }
         tickLater();
     }

@@ -109,7 +109,9 @@ final class Monitors {
     void holdUntilCompared(LinearizableReads reads) {
         Executor nextTick = CompletableFuture.delayedExecutor(
                 COMPARISON_TICK.toMillis(), TimeUnit.MILLISECONDS, parts.threads()::soon);
-        reads.holdUntil(new FirstComparison(parts.digests()::applied, divergence::compareNow, nextTick)::whenPassed);
+        FirstComparison first =
+                new FirstComparison(parts.digests()::applied, divergence::compareNow, nextTick, System::nanoTime);
+        reads.holdUntil(first::whenPassed);
     }
 
     private void diverged(String why) {

@@ -203,8 +203,21 @@ class DivergenceCheckTest {
         assertThat(passed).isCompleted();
     }
 
+    @Test
+    void theFirstComparisonTimesOutWhenDigestsAreSlow() {
+        CompletableFuture<Void> passed = first(revision -> new CompletableFuture<>());
+        nanos += FirstComparison.TIMEOUT.toNanos() - 1;
+        firstTicks.remove().run();
+        assertThat(passed).isNotDone();
+
+        nanos++;
+        firstTicks.remove().run();
+
+        assertThat(passed).isCompleted();
+    }
+
     private CompletableFuture<Void> first(LongFunction<CompletionStage<FirstComparison.Verdict>> compare) {
-        return new FirstComparison(own::applied, compare, firstTicks::add)
+        return new FirstComparison(own::applied, compare, firstTicks::add, () -> nanos)
                 .whenPassed()
                 .toCompletableFuture();
     }
