@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Tracks the leases of hosts during one term of this primary.
@@ -85,13 +86,13 @@ final class HostMonitor {
     private boolean ended;
     private final long begun;
     private long lastTick;
-    private boolean hasLooked;
+    private volatile boolean hasLooked;
 
     /** From a failed read for pings until a tick reaches the quorum again. Meanwhile agents are sent away. */
     private volatile boolean lacksQuorum;
 
     /**
-     * Begins a term. Call {@link #tick} at once: hosts get their grace period from the first one on.
+     * Begins a term. Call {@link #tick} at once: hosts get their grace period from the first that reaches a quorum.
      *
      * @param outages receives that this broker leads, and each agent that comes back
      * @param afterGathering runs a task after a short delay in which pings gather for one read: with thousands of
@@ -151,10 +152,14 @@ final class HostMonitor {
             return;
         }
         outages.saw(true);
-        broker.read(Freshness.STALE, Deadline.after(READ_TIME), this::hostsInView)
+        // Agents cannot register until linearizable reads succeed, which can take long after a restart.
+        Freshness freshness = hasLooked ? Freshness.STALE : Freshness.LINEARIZABLE;
+        broker.read(freshness, Deadline.after(READ_TIME), this::hostsInView)
                 .thenAccept(found -> found.value().ifPresent(this::declareLost))
                 .exceptionally(failure -> {
-                    LOG.warn("hosts were not checked; the next tick tries again", failure);
+                    LOG.atLevel(failure.getCause() instanceof ReplicationException ? Level.DEBUG : Level.WARN)
+                            .setCause(failure)
+                            .log("hosts were not checked; the next tick tries again");
                     return null;
                 });
     }

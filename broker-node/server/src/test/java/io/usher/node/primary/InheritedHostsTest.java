@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.Host;
+import io.usher.node.replication.ReplicationException.Meaning;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,20 @@ class InheritedHostsTest {
 
         assertThat(site.term.proposed()).hasSize(3);
         assertThat(monitor.awaitsHosts()).isFalse();
+    }
+
+    @Test
+    void startsTheGracePeriodOnlyWhenAgentsCanRegister() {
+        site.broker.fail(Meaning.NOT_READY);
+        run(monitor, Duration.ofMinutes(2));
+        site.broker.heal();
+        monitor.tick();
+
+        run(monitor, Duration.ofSeconds(12));
+        assertThat(site.term.proposed()).isEmpty();
+
+        run(monitor, TICK);
+        assertThat(site.term.proposed()).hasSize(1);
     }
 
     private void update(Duration hostLease, Duration lostAfter) {
