@@ -200,11 +200,9 @@ public final class Replica {
         }
     }
 
-    /** A copy for a snapshot. Blocks until the observer no longer needs the entries that it replaces. */
-    public Capture captureForSnapshot() {
-        Capture capture = capture();
+    /** Blocks until the observer no longer needs the entries applied so far, so that a snapshot may replace them. */
+    public void beforeSnapshot() {
         observer.beforeSnapshot();
-        return capture;
     }
 
     /** Index of the last entry applied, -1 before the first. */

@@ -86,8 +86,9 @@ final class SnapshotTaker {
         try {
             long begin = System.nanoTime();
             long bytesBefore = bytes.get();
-            Replica.Capture capture = replica.captureForSnapshot();
+            Replica.Capture capture = replica.capture();
             long copied = System.nanoTime();
+            replica.beforeSnapshot();
             snapshots.write(capture);
             lastIndex = capture.position().index();
             lastNanos = begin;
