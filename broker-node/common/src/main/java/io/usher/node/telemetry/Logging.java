@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * Sends all log output, including that of the libraries, to standard error in one format, as logback.xml defines it.
+ * Sends all log output, including that of the libraries, to standard error in the format of {@link LogConfigurator}.
  * Thread-safe.
  */
 public final class Logging {

@@ -20,7 +20,7 @@ public final class RateLimitedAppender extends ConsoleAppender<ILoggingEvent> {
 
     private final Repetitions repetitions;
 
-    /** Called by Logback. */
+    /** Public, so that a Logback configuration file can name this class. */
     public RateLimitedAppender() {
         this(System::nanoTime);
     }

@@ -21,7 +21,7 @@ public final class SensitiveLogFilter extends Filter<ILoggingEvent> {
     private static final String HTTP_CLIENT = "org.apache.hc.";
 
     private static final Map<String, Level> MIN_LEVELS = Map.of(
-            // Logs a warning for every call that a client cancelled; see logback.xml.
+            // Logs a warning for every call that a client cancelled; see LogConfigurator.
             SERVER, Level.ERROR, CLIENT, Level.INFO, RATIS + SERVER, Level.INFO, RATIS + CLIENT, Level.INFO);
 
     @Override

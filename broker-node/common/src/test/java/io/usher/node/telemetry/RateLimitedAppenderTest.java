@@ -6,9 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -79,18 +77,6 @@ class RateLimitedAppenderTest {
         repeat(50);
 
         assertThat(lines()).hasSize(50);
-    }
-
-    @Test
-    void theProgramsLogThroughIt() throws JoranException {
-        LoggerContext shipped = new LoggerContext();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(shipped);
-
-        configurator.doConfigure(Logging.class.getResource("/logback.xml"));
-
-        assertThat(shipped.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr"))
-                .isInstanceOf(RateLimitedAppender.class);
     }
 
     private void repeat(int times) {

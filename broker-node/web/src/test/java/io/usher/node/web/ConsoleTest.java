@@ -58,7 +58,7 @@ class ConsoleTest {
                 "//main.js",
                 "/../StaticFiles.class",
                 "/%2e%2e/StaticFiles.class",
-                "/../../../../../logback.xml"
+                "/../../telemetry/version.properties"
             })
     void servesNothingElse(String path) {
         assertThat(at(path)).isEmpty();
