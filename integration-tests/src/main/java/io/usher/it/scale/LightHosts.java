@@ -25,6 +25,9 @@ final class LightHosts implements AutoCloseable {
 
     private static final String PREFIX = "host-";
     private static final int AT_A_TIME = 256;
+    /** Brokers that are seconds old register only about 60 hosts a second, so a full window would time out. */
+    private static final int AT_A_TIME_WHEN_COLD = 32;
+
     private static final int INVENTORIES_AT_A_TIME = 32;
     private static final int ARRIVALS_AT_A_TIME = 1_024;
 
@@ -37,7 +40,7 @@ final class LightHosts implements AutoCloseable {
 
     /** Registers more hosts, with these brokers in turn, until there are so many. */
     void growTo(int count, List<Endpoint> brokers) throws InterruptedException {
-        Window.run(count - hosts.size(), AT_A_TIME, ignored -> {
+        Window.run(count - hosts.size(), hosts.isEmpty() ? AT_A_TIME_WHEN_COLD : AT_A_TIME, ignored -> {
             ManagedChannel channel = ScaleSite.connect(brokers.get(hosts.size() % brokers.size()));
             LightHost host = new LightHost(PREFIX + hosts.size(), channel);
             channels.add(channel);

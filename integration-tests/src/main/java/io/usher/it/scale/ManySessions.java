@@ -145,9 +145,7 @@ final class ManySessions {
                                 .ask(spare.id(), PoolServiceGrpc.getGetPoolMethod(), request, Duration.ofSeconds(1)))
                 .getPool()
                 .getSessionCount();
-        run.print(
-                "%-58s %9.1f  C3: 10",
-                "full: a killed secondary serves again after, s", (System.nanoTime() - begin) / 1e9);
+        run.print("%-58s %9.1f", "full: a killed secondary serves again after, s", (System.nanoTime() - begin) / 1e9);
         if (found != sessions) {
             throw new IllegalStateException("expected " + sessions + " sessions after the restart, found " + found);
         }

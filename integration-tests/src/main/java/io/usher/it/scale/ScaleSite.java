@@ -29,7 +29,7 @@ record ScaleSite(TestCluster cluster, UsherClient client, LightHosts hosts, NewU
     static final Duration LIMIT = Duration.ofSeconds(90);
 
     /** Longer than a measurement, so that no session ends by itself. */
-    private static final Duration LOST_AFTER = Duration.ofMinutes(10);
+    private static final Duration LOST_AFTER = Duration.ofHours(1);
 
     private static final int MAX_SEATS = 100_000;
 
