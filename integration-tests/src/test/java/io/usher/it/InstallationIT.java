@@ -146,7 +146,7 @@ class InstallationIT {
             ProcessBuilder builder = new ProcessBuilder(
                             "bash",
                             "-c",
-                            "\"$0\" $'j\\xc3\\xbcrgen'",
+                            "\"$0\" queue $'j\\xc3\\xbcrgen'",
                             HOME.resolve("bin/usher").toString())
                     .redirectErrorStream(true);
             builder.environment().keySet().removeIf(name -> name.equals("LANG") || name.startsWith("LC_"));

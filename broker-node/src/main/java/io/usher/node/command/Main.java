@@ -98,26 +98,28 @@ public final class Main {
 
     /** Builds the command line with all commands; every call gives a fresh one. */
     static CommandLine commandLine(UsherCommand root) {
-        return commandLine(root, UsherCommand.NAMES);
+        return commandLine(root, UsherCommand.NAMES, List.of());
     }
 
     /**
-     * Builds only the top-level command that the arguments name, because picocli takes about a second to read the
-     * annotations of all commands.
+     * Builds only the command that the arguments name, because picocli takes about a second to read the annotations of
+     * all commands.
      */
     static CommandLine commandLineFor(UsherCommand root, String... arguments) {
         String first = arguments.length == 0 ? "" : arguments[0];
         if (first.equals("--version") || first.equals("-V")) {
-            return commandLine(root, List.of());
+            return commandLine(root, List.of(), List.of());
         }
         // A script for completion is about all the others.
         boolean isAlone = UsherCommand.NAMES.contains(first) && !first.equals(CompletionCommand.NAME);
-        return commandLine(root, isAlone ? List.of(first) : UsherCommand.NAMES);
+        return isAlone
+                ? commandLine(root, List.of(first), List.of(arguments).subList(1, arguments.length))
+                : commandLine(root);
     }
 
-    private static CommandLine commandLine(UsherCommand root, List<String> commands) {
+    private static CommandLine commandLine(UsherCommand root, List<String> commands, List<String> arguments) {
         CommandLine commandLine = new CommandLine(root);
-        commands.forEach(name -> commandLine.addSubcommand(name, UsherCommand.subcommand(name)));
+        commands.forEach(name -> commandLine.addSubcommand(name, UsherCommand.subcommand(name, arguments)));
         // Picocli would add its own warning about unbalanced quotes, which the converters already report.
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         commandLine

@@ -2,6 +2,7 @@ package io.usher.node.command;
 
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandGroup;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.Version;
 import io.usher.node.command.backup.SiteRestoreCommand;
 import io.usher.node.command.leave.BrokerLeaveCommand;
@@ -12,10 +13,11 @@ import io.usher.node.command.setup.BrokerJoinCommand;
 import io.usher.node.command.setup.HostJoinCommand;
 import io.usher.node.command.setup.HostSetupCommand;
 import io.usher.node.command.setup.SiteCreateCommand;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -84,22 +86,34 @@ final class UsherCommand extends CommandGroup implements CommandEnvironment.Prov
         return starters;
     }
 
-    /** Builds one of the commands in {@link #NAMES}, with its verbs. */
-    static CommandLine subcommand(String name) {
-        CommandLine command = new CommandLine(Objects.requireNonNull(SUBCOMMANDS.get(name), name));
-        Class<?> setup = SETUP_VERBS.get(name);
-        if (setup != null) {
-            addFirst(command, setup);
+    /**
+     * Builds one of the commands in {@link #NAMES}.
+     *
+     * @param arguments those after its name. If they begin with a verb, the other verbs are left out
+     */
+    static CommandLine subcommand(String name, List<String> arguments) {
+        Class<?> noun = Objects.requireNonNull(SUBCOMMANDS.get(name), name);
+        List<Class<?>> verbs = new ArrayList<>();
+        Optional.ofNullable(SETUP_VERBS.get(name)).ifPresent(verbs::add);
+        verbs.addAll(declaredVerbs(noun));
+        verbs.addAll(LOCAL_VERBS.getOrDefault(name, List.of()));
+        return build(noun, verbs, arguments);
+    }
+
+    private static CommandLine build(Class<?> type, List<Class<?>> verbs, List<String> arguments) {
+        CommandLine command = new CommandLine(type);
+        for (Class<?> verb : verbs) {
+            Command declared = Objects.requireNonNull(verb.getAnnotation(Command.class));
+            if (!arguments.isEmpty() && declared.name().equals(arguments.get(0))) {
+                return command.addSubcommand(build(verb, declaredVerbs(verb), arguments.subList(1, arguments.size())));
+            }
         }
-        LOCAL_VERBS.getOrDefault(name, List.of()).forEach(command::addSubcommand);
+        verbs.forEach(verb -> command.addSubcommand(build(verb, declaredVerbs(verb), List.of())));
         return command;
     }
 
-    /** Picocli lists subcommands in the order in which they were added, and can only append. */
-    private static void addFirst(CommandLine noun, Class<?> verb) {
-        Map<String, CommandLine> others = new LinkedHashMap<>(noun.getSubcommands());
-        others.keySet().forEach(noun.getCommandSpec()::removeSubcommand);
-        noun.addSubcommand(verb);
-        others.forEach(noun::addSubcommand);
+    private static List<Class<?>> declaredVerbs(Class<?> type) {
+        Subcommands declared = type.getAnnotation(Subcommands.class);
+        return declared == null ? List.of() : List.of(declared.value());
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.cli.ExitCode;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,6 +22,16 @@ class MainTest {
                             .get(command.getKey());
                     assertThat(help(Objects.requireNonNull(alone))).isEqualTo(help(command.getValue()));
                 }));
+    }
+
+    @Test
+    void buildsOnlyTheVerbThatIsNamed() {
+        CommandLine command = Main.commandLineFor(UsherCommand.ofProcess(), "site", "config", "show", "--help");
+
+        for (String name : List.of("site", "config", "show")) {
+            assertThat(command.getSubcommands()).containsOnlyKeys(name);
+            command = Objects.requireNonNull(command.getSubcommands().get(name));
+        }
     }
 
     /** The help of a command and of all below it. */

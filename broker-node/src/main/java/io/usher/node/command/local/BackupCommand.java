@@ -6,6 +6,7 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Progress;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.Version;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -47,15 +48,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
-        description = "Manage backups. A backup is one file with the whole state of a site.",
-        subcommands = {
-            BackupScheduleCommand.class,
-            BackupListCommand.class,
-            BackupNowCommand.class,
-            BackupCommand.Save.class,
-            BackupCommand.Verify.class,
-            BackupCommand.Restore.class
-        })
+        description = "Manage backups. A backup is one file with the whole state of a site.")
+@Subcommands({
+    BackupScheduleCommand.class,
+    BackupListCommand.class,
+    BackupNowCommand.class,
+    BackupCommand.Save.class,
+    BackupCommand.Verify.class,
+    BackupCommand.Restore.class
+})
 public final class BackupCommand extends CommandGroup {
 
     /** Takes a backup. */

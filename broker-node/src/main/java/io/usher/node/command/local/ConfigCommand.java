@@ -5,6 +5,7 @@ import io.usher.node.broker.config.ServerConfiguration;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.Version;
 import io.usher.node.config.option.ConfigText;
 import io.usher.node.config.option.Configuration;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "config",
         mixinStandardHelpOptions = true,
-        description = "Generate, check and print the configuration of a broker, agent or gateway.",
-        subcommands = {ConfigCommand.Sample.class, ConfigCommand.Check.class, ConfigCommand.Print.class})
+        description = "Generate, check and print the configuration of a broker, agent or gateway.")
+@Subcommands({ConfigCommand.Sample.class, ConfigCommand.Check.class, ConfigCommand.Print.class})
 public final class ConfigCommand extends CommandGroup {
 
     /** Whose configuration. */

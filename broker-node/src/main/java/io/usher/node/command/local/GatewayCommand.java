@@ -1,5 +1,6 @@
 package io.usher.node.command.local;
 
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.site.GatewayListCommand;
 import io.usher.node.cli.site.GatewayRemoveCommand;
 import io.usher.node.command.leave.GatewayLeaveCommand;
@@ -14,13 +15,6 @@ import picocli.CommandLine.Command;
 /** Runs a gateway for ordinary RDP clients. */
 @Command(
         name = "gateway",
-        subcommands = {
-            GatewayJoinCommand.class,
-            InstallCertificateCommand.class,
-            GatewayLeaveCommand.class,
-            GatewayListCommand.class,
-            GatewayRemoveCommand.class
-        },
         description = {
             "Run a gateway until SIGTERM stops it. It serves the portal for browsers, and ordinary RDP clients.",
             "Flags override the environment, which overrides the file."
@@ -30,6 +24,13 @@ import picocli.CommandLine.Command;
             "  usher gateway --config gateway.yaml",
             "  usher gateway --ports 0.0.0.0:3389=office,0.0.0.0:3390=lab"
         })
+@Subcommands({
+    GatewayJoinCommand.class,
+    InstallCertificateCommand.class,
+    GatewayLeaveCommand.class,
+    GatewayListCommand.class,
+    GatewayRemoveCommand.class
+})
 public final class GatewayCommand extends RunCommand<GatewayConfig> {
     public GatewayCommand() {
         super(new GatewayConfiguration());

@@ -4,6 +4,7 @@ import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.Version;
 import io.usher.node.cli.option.GroupConverter;
 import io.usher.node.cli.option.OutputOptions;
@@ -38,8 +39,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pki",
         mixinStandardHelpOptions = true,
-        description = "Manage a private CA for a manually configured site.",
-        subcommands = {PkiCommand.Init.class, PkiCommand.Issue.class, PkiRevokeCommand.class})
+        description = "Manage a private CA for a manually configured site.")
+@Subcommands({PkiCommand.Init.class, PkiCommand.Issue.class, PkiRevokeCommand.class})
 public final class PkiCommand extends CommandGroup {
 
     /** Signs the certificates of clients, and those that brokers present to clients. */

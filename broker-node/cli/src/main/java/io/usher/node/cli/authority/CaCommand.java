@@ -2,6 +2,7 @@ package io.usher.node.cli.authority;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.output.Printer;
@@ -14,8 +15,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "ca",
         mixinStandardHelpOptions = true,
-        description = "Show or replace the site's own certificate authorities (CAs).",
-        subcommands = {CaCommand.Status.class, RotateCommand.class})
+        description = "Show or replace the site's own certificate authorities (CAs).")
+@Subcommands({CaCommand.Status.class, RotateCommand.class})
 public final class CaCommand extends CommandGroup {
 
     static GetAuthorityStatusResponse status(BrokerClient broker) {

@@ -3,6 +3,7 @@ package io.usher.node.cli.credential;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.CommandGroup;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.NameConverter;
@@ -36,13 +37,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "credential",
         mixinStandardHelpOptions = true,
-        description = "Manage the credentials of programs, such as Prometheus and API clients.",
-        subcommands = {
-            CredentialCommand.Create.class,
-            CredentialCommand.ListAll.class,
-            CredentialCommand.Rotate.class,
-            CredentialCommand.Revoke.class
-        })
+        description = "Manage the credentials of programs, such as Prometheus and API clients.")
+@Subcommands({
+    CredentialCommand.Create.class,
+    CredentialCommand.ListAll.class,
+    CredentialCommand.Rotate.class,
+    CredentialCommand.Revoke.class
+})
 public final class CredentialCommand extends CommandGroup {
 
     static TableLayout<Credential> table(Instant now) {

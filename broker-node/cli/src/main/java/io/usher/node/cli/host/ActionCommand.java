@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "action",
         mixinStandardHelpOptions = true,
-        description = "Show actions: requests to hosts, such as to log a user off, and their results.",
-        subcommands = ActionCommand.ListAll.class)
+        description = "Show actions: requests to hosts, such as to log a user off, and their results.")
+@Subcommands(ActionCommand.ListAll.class)
 public final class ActionCommand extends CommandGroup {
 
     /** Shows actions. */

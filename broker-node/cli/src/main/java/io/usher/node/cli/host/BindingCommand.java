@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.NameConverter;
@@ -34,13 +35,13 @@ import picocli.CommandLine.Parameters;
         name = "binding",
         mixinStandardHelpOptions = true,
         description = "Manage bindings, which dedicate a host to a user or device. Pools with dedicated hosts"
-                + " create them on first use; see 'usher pool update --dedicated'.",
-        subcommands = {
-            BindingCommand.Create.class,
-            BindingCommand.Get.class,
-            BindingCommand.ListAll.class,
-            BindingCommand.Delete.class
-        })
+                + " create them on first use; see 'usher pool update --dedicated'.")
+@Subcommands({
+    BindingCommand.Create.class,
+    BindingCommand.Get.class,
+    BindingCommand.ListAll.class,
+    BindingCommand.Delete.class
+})
 public final class BindingCommand extends CommandGroup {
 
     /** Whom a host belongs to. */

@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClosingOptions;
 import io.usher.node.cli.option.DestructiveCommand;
@@ -43,29 +44,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The verbs for hosts. Hosts with an agent are not created here: their agents register them. */
-@Command(
-        name = "host",
-        mixinStandardHelpOptions = true,
-        description = "Manage hosts: the machines that run sessions.",
-        subcommands = {
-            HostAdd.class,
-            HostCommand.ListAll.class,
-            HostCommand.Get.class,
-            HostCommand.Describe.class,
-            HistoryCommand.OfHost.class,
-            HostCheckCommand.class,
-            HostTrustCommand.class,
-            HostCommand.Update.class,
-            HostCommand.Drain.class,
-            HostCommand.Enable.class,
-            HostCommand.Disable.class,
-            HostCommand.Reboot.class,
-            HostPowerCommands.Start.class,
-            HostPowerCommands.Stop.class,
-            HostPowerCommands.Reset.class,
-            HostMove.class,
-            HostCommand.Remove.class
-        })
+@Command(name = "host", mixinStandardHelpOptions = true, description = "Manage hosts: the machines that run sessions.")
+@Subcommands({
+    HostAdd.class,
+    HostCommand.ListAll.class,
+    HostCommand.Get.class,
+    HostCommand.Describe.class,
+    HistoryCommand.OfHost.class,
+    HostCheckCommand.class,
+    HostTrustCommand.class,
+    HostCommand.Update.class,
+    HostCommand.Drain.class,
+    HostCommand.Enable.class,
+    HostCommand.Disable.class,
+    HostCommand.Reboot.class,
+    HostPowerCommands.Start.class,
+    HostPowerCommands.Stop.class,
+    HostPowerCommands.Reset.class,
+    HostMove.class,
+    HostCommand.Remove.class
+})
 public final class HostCommand extends CommandGroup {
 
     private static void printHints(Host host, Printer printer) {

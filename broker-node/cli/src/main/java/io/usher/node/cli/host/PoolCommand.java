@@ -3,6 +3,7 @@ package io.usher.node.cli.host;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.AutoscaleOptions;
 import io.usher.node.cli.option.ChangeCommand;
@@ -49,20 +50,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "pool",
         mixinStandardHelpOptions = true,
-        description = "Manage pools: groups of interchangeable hosts, and their policies.",
-        subcommands = {
-            PoolCommand.Create.class,
-            PoolCommand.Get.class,
-            PoolCommand.ListAll.class,
-            HistoryCommand.OfPool.class,
-            PoolUsageCommand.class,
-            PoolApplicationsCommand.class,
-            PoolCommand.Update.class,
-            PoolLogons.Drain.class,
-            PoolLogons.Enable.class,
-            PoolLogons.Disable.class,
-            PoolCommand.Delete.class
-        })
+        description = "Manage pools: groups of interchangeable hosts, and their policies.")
+@Subcommands({
+    PoolCommand.Create.class,
+    PoolCommand.Get.class,
+    PoolCommand.ListAll.class,
+    HistoryCommand.OfPool.class,
+    PoolUsageCommand.class,
+    PoolApplicationsCommand.class,
+    PoolCommand.Update.class,
+    PoolLogons.Drain.class,
+    PoolLogons.Enable.class,
+    PoolLogons.Disable.class,
+    PoolCommand.Delete.class
+})
 public final class PoolCommand extends CommandGroup {
 
     /** What can be set of a pool. */

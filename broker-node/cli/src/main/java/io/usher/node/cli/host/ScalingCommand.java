@@ -4,6 +4,7 @@ import io.usher.client.WatchCall;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.NameConverter;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "scaling",
         mixinStandardHelpOptions = true,
-        description = "Show scaling advice for a provisioner: how many hosts each pool should have open.",
-        subcommands = {ScalingCommand.ListAll.class, ScalingCommand.Follow.class})
+        description = "Show scaling advice for a provisioner: how many hosts each pool should have open.")
+@Subcommands({ScalingCommand.ListAll.class, ScalingCommand.Follow.class})
 public final class ScalingCommand extends CommandGroup {
 
     /** For which pools. */

@@ -6,6 +6,7 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientCommand;
@@ -50,14 +51,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "schedule",
         mixinStandardHelpOptions = true,
-        description = "Manage schedules: one-time or recurring maintenance of pools.",
-        subcommands = {
-            ScheduleCommand.Create.class,
-            ScheduleCommand.Get.class,
-            ScheduleCommand.ListAll.class,
-            ScheduleCommand.Update.class,
-            ScheduleCommand.Delete.class
-        })
+        description = "Manage schedules: one-time or recurring maintenance of pools.")
+@Subcommands({
+    ScheduleCommand.Create.class,
+    ScheduleCommand.Get.class,
+    ScheduleCommand.ListAll.class,
+    ScheduleCommand.Update.class,
+    ScheduleCommand.Delete.class
+})
 public final class ScheduleCommand extends CommandGroup {
 
     /** How late the first step may be. */

@@ -5,6 +5,7 @@ import com.google.protobuf.util.Values;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.option.ReadCommand;
@@ -39,8 +40,8 @@ import picocli.CommandLine.Spec;
         name = "second-factor",
         mixinStandardHelpOptions = true,
         description = "Show and reset the authenticator apps and passkeys of users. 'usher security"
-                + " update' requires them.",
-        subcommands = {SecondFactorCommand.ListAll.class, SecondFactorCommand.Reset.class})
+                + " update' requires them.")
+@Subcommands({SecondFactorCommand.ListAll.class, SecondFactorCommand.Reset.class})
 public final class SecondFactorCommand extends CommandGroup {
 
     private static final TableLayout<UserSecondFactors> TABLE = new TableLayout<>(

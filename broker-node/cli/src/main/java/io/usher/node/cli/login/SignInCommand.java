@@ -3,6 +3,7 @@ package io.usher.node.cli.login;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ReadCommand;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sign-in",
         mixinStandardHelpOptions = true,
-        description = "Manage sign-ins at the portal and the console. 'usher sign-out' ends those of a user.",
-        subcommands = {SignInCommand.ListAll.class, SignInCommand.Unlock.class})
+        description = "Manage sign-ins at the portal and the console. 'usher sign-out' ends those of a user.")
+@Subcommands({SignInCommand.ListAll.class, SignInCommand.Unlock.class})
 public final class SignInCommand extends CommandGroup {
 
     /** Shows sign-ins. */

@@ -1,6 +1,7 @@
 package io.usher.node.cli.report;
 
 import io.usher.node.cli.CommandGroup;
+import io.usher.node.cli.Subcommands;
 import io.usher.proto.v1.AccessEvent.Kind;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -11,15 +12,15 @@ import picocli.CommandLine.Mixin;
         name = "report",
         mixinStandardHelpOptions = true,
         description = "Read the access record: who signed in, who failed and why, and who used which resource, when and"
-                + " from where. Names need the role admin or reporter.",
-        subcommands = {
-            ReportCommand.SignIns.class,
-            ReportCommand.Failures.class,
-            ReportCommand.Usage.class,
-            ReportCommand.Events.class,
-            TotalsCommand.class,
-            ReportWatchCommand.class
-        })
+                + " from where. Names need the role admin or reporter.")
+@Subcommands({
+    ReportCommand.SignIns.class,
+    ReportCommand.Failures.class,
+    ReportCommand.Usage.class,
+    ReportCommand.Events.class,
+    TotalsCommand.class,
+    ReportWatchCommand.class
+})
 public final class ReportCommand extends CommandGroup {
 
     /** Shows who signed in. */

@@ -3,6 +3,7 @@ package io.usher.node.cli.report;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.option.UserConverter;
@@ -27,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "user",
         mixinStandardHelpOptions = true,
-        description = "List the users that the site knows of, or show why one cannot sign in.",
-        subcommands = {UserCommand.ListAll.class, UserCommand.Problems.class})
+        description = "List the users that the site knows of, or show why one cannot sign in.")
+@Subcommands({UserCommand.ListAll.class, UserCommand.Problems.class})
 public final class UserCommand extends CommandGroup {
 
     private static final TableLayout<KnownUser> TABLE = new TableLayout<>(

@@ -3,6 +3,7 @@ package io.usher.node.cli.security;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -30,8 +31,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "security",
         mixinStandardHelpOptions = true,
-        description = "Show or change the security settings of the site.",
-        subcommands = {SecurityCommand.Get.class, SecurityCommand.Update.class})
+        description = "Show or change the security settings of the site.")
+@Subcommands({SecurityCommand.Get.class, SecurityCommand.Update.class})
 public final class SecurityCommand extends CommandGroup {
 
     private static final TableLayout<SecuritySettings> TABLE = new TableLayout<>(

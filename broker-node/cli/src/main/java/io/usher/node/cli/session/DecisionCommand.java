@@ -3,6 +3,7 @@ package io.usher.node.cli.session;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
@@ -21,8 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "decision",
         mixinStandardHelpOptions = true,
-        description = "Show decisions: the reasons for assignments and refusals. The latest 4096 are kept.",
-        subcommands = DecisionCommand.ListAll.class)
+        description = "Show decisions: the reasons for assignments and refusals. The latest 4096 are kept.")
+@Subcommands(DecisionCommand.ListAll.class)
 public final class DecisionCommand extends CommandGroup {
 
     /** Shows decisions. */

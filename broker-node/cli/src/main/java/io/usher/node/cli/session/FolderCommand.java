@@ -2,6 +2,7 @@ package io.usher.node.cli.session;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.Fields;
@@ -34,14 +35,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "folder",
         mixinStandardHelpOptions = true,
-        description = "Manage folders, which hold resources and other folders.",
-        subcommands = {
-            FolderCommand.Create.class,
-            FolderCommand.Get.class,
-            FolderCommand.ListAll.class,
-            FolderCommand.Update.class,
-            FolderCommand.Delete.class
-        })
+        description = "Manage folders, which hold resources and other folders.")
+@Subcommands({
+    FolderCommand.Create.class,
+    FolderCommand.Get.class,
+    FolderCommand.ListAll.class,
+    FolderCommand.Update.class,
+    FolderCommand.Delete.class
+})
 public final class FolderCommand extends CommandGroup {
 
     /** What can be set of a folder at any time. */

@@ -3,6 +3,7 @@ package io.usher.node.cli.session;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.NameConverter;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "queue",
         mixinStandardHelpOptions = true,
-        description = "Manage the queue of users who are waiting for a seat. 'usher assign --wait' adds one.",
-        subcommands = {QueueCommand.ListAll.class, QueueCommand.WatchEntry.class, QueueCommand.Cancel.class})
+        description = "Manage the queue of users who are waiting for a seat. 'usher assign --wait' adds one.")
+@Subcommands({QueueCommand.ListAll.class, QueueCommand.WatchEntry.class, QueueCommand.Cancel.class})
 public final class QueueCommand extends CommandGroup {
 
     /** Shows who waits. */

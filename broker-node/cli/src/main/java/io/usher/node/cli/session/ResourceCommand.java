@@ -3,6 +3,7 @@ package io.usher.node.cli.session;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientOptions;
@@ -46,14 +47,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "resource",
         mixinStandardHelpOptions = true,
-        description = "Manage resources: published desktops and applications.",
-        subcommands = {
-            ResourceCommand.Create.class,
-            ResourceCommand.Get.class,
-            ResourceCommand.ListAll.class,
-            ResourceCommand.Update.class,
-            ResourceCommand.Delete.class
-        })
+        description = "Manage resources: published desktops and applications.")
+@Subcommands({
+    ResourceCommand.Create.class,
+    ResourceCommand.Get.class,
+    ResourceCommand.ListAll.class,
+    ResourceCommand.Update.class,
+    ResourceCommand.Delete.class
+})
 public final class ResourceCommand extends CommandGroup {
     /** As in {@code desktop "desktop" from pool office}. */
     private static String describe(Resource resource) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterators;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.option.NameConverter;
@@ -34,16 +35,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "session",
         mixinStandardHelpOptions = true,
-        description = "Manage sessions: users' running desktops and applications. 'usher assign' starts one.",
-        subcommands = {
-            SessionCommand.ListAll.class,
-            SessionCommand.Get.class,
-            SessionActions.Disconnect.class,
-            SessionActions.LogOff.class,
-            SessionActions.Message.class,
-            SessionActions.Reset.class,
-            SessionCommand.End.class
-        })
+        description = "Manage sessions: users' running desktops and applications. 'usher assign' starts one.")
+@Subcommands({
+    SessionCommand.ListAll.class,
+    SessionCommand.Get.class,
+    SessionActions.Disconnect.class,
+    SessionActions.LogOff.class,
+    SessionActions.Message.class,
+    SessionActions.Reset.class,
+    SessionCommand.End.class
+})
 public final class SessionCommand extends CommandGroup {
 
     /** Which sessions are wanted. */

@@ -7,6 +7,7 @@ import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FailureText;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -35,8 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         mixinStandardHelpOptions = true,
-        description = "Read the audit trail: who changed what, when and from where. Every broker has the same one.",
-        subcommands = {AuditCommand.ListAll.class, AuditCommand.Follow.class, AuditCommand.Revert.class})
+        description = "Read the audit trail: who changed what, when and from where. Every broker has the same one.")
+@Subcommands({AuditCommand.ListAll.class, AuditCommand.Follow.class, AuditCommand.Revert.class})
 public final class AuditCommand extends CommandGroup {
 
     /** Which entries. */

@@ -2,6 +2,7 @@ package io.usher.node.cli.site;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.image.ImageKind;
 import io.usher.node.cli.option.ChangeCommand;
@@ -31,8 +32,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "branding",
         mixinStandardHelpOptions = true,
-        description = "Show or change the portal's name, logo, color, sign-in notice and help-desk contact.",
-        subcommands = {BrandingCommand.Get.class, BrandingCommand.Update.class})
+        description = "Show or change the portal's name, logo, color, sign-in notice and help-desk contact.")
+@Subcommands({BrandingCommand.Get.class, BrandingCommand.Update.class})
 public final class BrandingCommand extends CommandGroup {
 
     private static final TableLayout<Branding> TABLE = new TableLayout<>(

@@ -2,6 +2,7 @@ package io.usher.node.cli.site;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.Confirmation;
@@ -31,21 +32,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "broker",
         mixinStandardHelpOptions = true,
-        description = "Manage the brokers of the site. 'usher cluster status' shows their health.",
-        subcommands = {
-            BrokerCommand.ListAll.class,
-            BrokerCommand.Get.class,
-            BrokerCommand.Promote.class,
-            BrokerCommand.Add.class,
-            BrokerCommand.Remove.class,
-            BrokerCommand.Replace.class,
-            BrokerCommand.Waiting.class,
-            BrokerEndpoints.class,
-            BrokerUpdate.Change.class,
-            BrokerUpdate.Enable.class,
-            BrokerUpdate.Disable.class,
-            BrokerUpdate.Level.class
-        })
+        description = "Manage the brokers of the site. 'usher cluster status' shows their health.")
+@Subcommands({
+    BrokerCommand.ListAll.class,
+    BrokerCommand.Get.class,
+    BrokerCommand.Promote.class,
+    BrokerCommand.Add.class,
+    BrokerCommand.Remove.class,
+    BrokerCommand.Replace.class,
+    BrokerCommand.Waiting.class,
+    BrokerEndpoints.class,
+    BrokerUpdate.Change.class,
+    BrokerUpdate.Enable.class,
+    BrokerUpdate.Disable.class,
+    BrokerUpdate.Level.class
+})
 public final class BrokerCommand extends CommandGroup {
 
     /** Shows all brokers. */

@@ -2,6 +2,7 @@ package io.usher.node.cli.site;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.option.WordConverter;
@@ -21,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "certificate",
         mixinStandardHelpOptions = true,
-        description = "Manage the certificates that hosts, gateways and users get with a join token.",
-        subcommands = CertificateCommand.Revoke.class)
+        description = "Manage the certificates that hosts, gateways and users get with a join token.")
+@Subcommands(CertificateCommand.Revoke.class)
 public final class CertificateCommand extends CommandGroup {
 
     /** Revokes the certificates of one holder. */

@@ -2,6 +2,7 @@ package io.usher.node.cli.site;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.output.OutputFormat;
@@ -25,13 +26,13 @@ import picocli.CommandLine.ParameterException;
         name = "cluster",
         mixinStandardHelpOptions = true,
         description = "Show the health of the brokers: the primary, replication progress, and whether their states"
-                + " agree.",
-        subcommands = {
-            ClusterCommand.Status.class,
-            ClusterDigestCommand.class,
-            ClusterCommand.IsPrimary.class,
-            SetTimeCommand.class
-        })
+                + " agree.")
+@Subcommands({
+    ClusterCommand.Status.class,
+    ClusterDigestCommand.class,
+    ClusterCommand.IsPrimary.class,
+    SetTimeCommand.class
+})
 public final class ClusterCommand extends CommandGroup {
 
     /** Shows every broker. */

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.PageReader;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -41,13 +42,13 @@ import picocli.CommandLine.Parameters;
             "Manage notifications about full pools, lost hosts and gateways. One is sent when a problem starts and"
                     + " one when it is resolved.",
             "The configuration of each broker says where they go: see 'usher config sample server'."
-        },
-        subcommands = {
-            NotificationCommand.SetRule.class,
-            NotificationCommand.Rules.class,
-            NotificationCommand.ListAll.class,
-            NotificationCommand.Delete.class
         })
+@Subcommands({
+    NotificationCommand.SetRule.class,
+    NotificationCommand.Rules.class,
+    NotificationCommand.ListAll.class,
+    NotificationCommand.Delete.class
+})
 public final class NotificationCommand extends CommandGroup {
 
     /** Sets a rule. */

@@ -2,6 +2,7 @@ package io.usher.node.cli.site;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientCommand;
@@ -32,13 +33,8 @@ import picocli.CommandLine.Parameters;
         name = "role",
         mixinStandardHelpOptions = true,
         description = "Manage roles, which define what an identity may do. An identity is a kind and a name, as in"
-                + " cn:alice; * matches any characters.",
-        subcommands = {
-            RoleCommand.Grant.class,
-            RoleCommand.Revoke.class,
-            RoleCommand.ListAll.class,
-            RoleCommand.WhoAmI.class
-        })
+                + " cn:alice; * matches any characters.")
+@Subcommands({RoleCommand.Grant.class, RoleCommand.Revoke.class, RoleCommand.ListAll.class, RoleCommand.WhoAmI.class})
 public final class RoleCommand extends CommandGroup {
 
     /** Grants a role. */

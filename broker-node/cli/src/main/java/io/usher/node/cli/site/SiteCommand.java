@@ -3,6 +3,7 @@ package io.usher.node.cli.site;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ConnectionOptions;
@@ -38,18 +39,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "site",
         mixinStandardHelpOptions = true,
-        description = "Manage the site: its creation, site-wide settings, upgrade and recovery.",
-        subcommands = {
-            SiteCommand.Get.class,
-            SiteCommand.Update.class,
-            SiteConfigCommand.class,
-            SharedAddressCommands.Set.class,
-            SharedAddressCommands.Remove.class,
-            SiteCertificateCommand.class,
-            SiteUpgradeCommand.class,
-            SettingsCommand.Export.class,
-            SettingsCommand.Copy.class
-        })
+        description = "Manage the site: its creation, site-wide settings, upgrade and recovery.")
+@Subcommands({
+    SiteCommand.Get.class,
+    SiteCommand.Update.class,
+    SiteConfigCommand.class,
+    SharedAddressCommands.Set.class,
+    SharedAddressCommands.Remove.class,
+    SiteCertificateCommand.class,
+    SiteUpgradeCommand.class,
+    SettingsCommand.Export.class,
+    SettingsCommand.Copy.class
+})
 public final class SiteCommand extends CommandGroup {
 
     /** Shows the site. */

@@ -5,6 +5,7 @@ import com.google.protobuf.Value;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.client.NewJoinToken;
 import io.usher.node.cli.option.ChangeCommand;
@@ -42,8 +43,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         mixinStandardHelpOptions = true,
-        description = "Manage join tokens, with which a machine or a user joins the site and gets a certificate.",
-        subcommands = {TokenCommand.Create.class, TokenCommand.ListAll.class, TokenCommand.Revoke.class})
+        description = "Manage join tokens, with which a machine or a user joins the site and gets a certificate.")
+@Subcommands({TokenCommand.Create.class, TokenCommand.ListAll.class, TokenCommand.Revoke.class})
 public final class TokenCommand extends CommandGroup {
 
     /** Creates a token. */

@@ -3,6 +3,7 @@ package io.usher.node.cli.siteconfig;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.output.Printer;
@@ -18,13 +19,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "config",
         mixinStandardHelpOptions = true,
-        description = "Configure the directory, identity provider, mail and more for all machines of the site.",
-        subcommands = {
-            ConfigShowCommand.class,
-            SiteConfigCommand.Set.class,
-            SiteConfigCommand.Unset.class,
-            SiteConfigCommand.Test.class
-        })
+        description = "Configure the directory, identity provider, mail and more for all machines of the site.")
+@Subcommands({
+    ConfigShowCommand.class,
+    SiteConfigCommand.Set.class,
+    SiteConfigCommand.Unset.class,
+    SiteConfigCommand.Test.class
+})
 public final class SiteConfigCommand extends CommandGroup {
 
     /** Sets keys. */

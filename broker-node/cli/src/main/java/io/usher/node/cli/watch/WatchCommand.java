@@ -3,6 +3,7 @@ package io.usher.node.cli.watch;
 import io.usher.client.WatchCall;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.option.NameConverter;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "watch",
         mixinStandardHelpOptions = true,
-        description = "Show changes as they happen, until interrupted. Fails over to another broker if needed.",
-        subcommands = {WatchCommand.Sessions.class, WatchCommand.Hosts.class, WatchCommand.Brokers.class})
+        description = "Show changes as they happen, until interrupted. Fails over to another broker if needed.")
+@Subcommands({WatchCommand.Sessions.class, WatchCommand.Hosts.class, WatchCommand.Brokers.class})
 public final class WatchCommand extends CommandGroup {
 
     /** Shows changes of sessions. */
