@@ -73,6 +73,8 @@ final class InstalledSite implements Fixture {
         originalSesman = host.type(SESMAN);
         Files.writeString(host.file("/root/in-session"), IN_SESSION);
         followFirstSteps(followQuickStart());
+        // Otherwise every restart and every new certificate derives keys from the passphrase, for seconds each.
+        usher("backup schedule --off");
         usher("resource create terminal --command-line xterm --pool office");
     }
 

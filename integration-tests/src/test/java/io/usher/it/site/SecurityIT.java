@@ -120,6 +120,8 @@ class SecurityIT {
                 .untilAsserted(() -> assertThat(site.usher("backup list"))
                         .containsPattern("m2 .*VERIFIED")
                         .containsPattern("m3 .*VERIFIED"));
+        // Later tests change keys and certificates, and each change would cost every broker another backup.
+        site.usher("backup schedule --off");
     }
 
     @Test
