@@ -48,6 +48,8 @@ start_session_host() {
     mount --bind "$directory/etc/$file" "/etc/$file"
   done
   mount --bind "$directory/log" /var/log
+  # This host has no logind, but its agent would see the directories of the machine's own, and ask every second.
+  [[ ! -d /run/systemd ]] || mount -t tmpfs -o mode=755,size=1m tmpfs /run/systemd
   mkdir -p /run/xrdp /run/usher-agent /run/usher-sessions /run/usher-lab
   # Users run the session helper, and cannot reach a source tree that lies below a private folder.
   mount --bind -o ro "$source_tree/broker-node/target/usher" /run/usher-lab
