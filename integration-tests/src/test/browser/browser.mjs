@@ -21,10 +21,10 @@ const DISABLED_FEATURES = [
 ];
 
 // Runs a story with a browser, and closes the browser however the story ends. Flags are Chromium's.
-export async function withBrowser(story, flags = []) {
-  const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync);
+export async function withBrowser(story, flags = [], program = "chromium") {
+  const executablePath = process.env.PATH.split(delimiter).map((folder) => join(folder, program)).find(existsSync);
   if (!executablePath) {
-    throw new Error("expected chromium on the PATH, found none; scripts/test --full installs it");
+    throw new Error(`expected ${program} on the PATH, found none; scripts/test --full installs it`);
   }
   const args = [...QUIET, `--disable-features=${DISABLED_FEATURES.join(",")}`, ...flags];
   const browser = await chromium.launch({ executablePath, args });
@@ -40,7 +40,10 @@ export async function withBrowser(story, flags = []) {
  * uncaught errors and what the content security policy has blocked.
  */
 export async function newPage(browser, options = {}) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: "en-GB", ...options });
+  const context = await browser.newContext({
+    // Without a GPU, a spinner takes CPU time from the processes that it waits for.
+    viewport: { width: 1280, height: 800 }, locale: "en-GB", reducedMotion: "reduce", ...options
+  });
   context.setDefaultTimeout(PATIENCE);
   const page = await context.newPage();
   page.faults = [];

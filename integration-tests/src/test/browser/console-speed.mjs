@@ -98,7 +98,7 @@ function report(samples) {
 await fillAuditLog();
 assert.equal(await countUsers(), size);
 await withBrowser(async (browser) => {
-  const page = await newPage(browser);
+  const page = await newPage(browser, { reducedMotion: "no-preference" });
   await page.goto(`${site.address}#view=pools`);
   const devTools = await page.context().newCDPSession(page);
   await devTools.send("Performance.enable");

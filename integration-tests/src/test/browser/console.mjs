@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { newPage, withBrowser } from "./browser.mjs";
+import { newPage } from "./browser.mjs";
+import { withHeadlessShell } from "./headless-shell.mjs";
 import { chartsShowSitePoolAndHost, grantsAndChangesHaveNames, highLoadStandsOut } from "./console-figure-steps.mjs";
 import {
   aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
@@ -317,7 +318,7 @@ async function aPortalSignsInAndOut(page) {
 
 await site.call("PoolService/CreatePool", { poolId: "office", pool: {} });
 await site.until("HostService/ListHosts", {}, ({ hosts }) => hosts.length === 3);
-await withBrowser(async (browser) => {
+await withHeadlessShell(async (browser) => {
   const page = await newPage(browser, { timezoneId: "UTC" });
   await page.goto(address);
   for (const story of [

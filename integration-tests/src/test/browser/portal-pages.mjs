@@ -9,7 +9,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { withBrowser } from "./browser.mjs";
+import { withHeadlessShell } from "./headless-shell.mjs";
 import { inThreeWidths, signIn, site, step, until, visit } from "./portal-steps.mjs";
 
 const portal = `http://127.0.0.1:${site.port}/`;
@@ -163,7 +163,7 @@ async function staff(browser, carol) {
 
 await publish();
 await until("the portal is healthy", () => fetch(`${portal}healthz`).then(({ ok }) => ok, () => false));
-await withBrowser(async (browser) => {
+await withHeadlessShell(async (browser) => {
   const page = await visit(browser, portal);
   await tiles(page);
   await moveTheAddress(browser);

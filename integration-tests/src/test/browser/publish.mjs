@@ -2,7 +2,8 @@
 // Arguments: the console's address, and a folder for screenshots.
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { newPage, withBrowser } from "./browser.mjs";
+import { newPage } from "./browser.mjs";
+import { withHeadlessShell } from "./headless-shell.mjs";
 import { Site } from "./site.mjs";
 
 const [address, screenshots] = process.argv.slice(2);
@@ -61,7 +62,7 @@ async function aPoolShowsTheSeatsThatItsHostsHave(page, dialog) {
   await page.getByRole("row", { name: /office/ }).getByText("20 on average").waitFor();
 }
 
-await withBrowser(async (browser) => {
+await withHeadlessShell(async (browser) => {
   const page = await newPage(browser, { viewport: { width: 1280, height: 1000 } });
   await page.goto(address);
   await page.getByRole("link", { name: "Published" }).click();

@@ -2,7 +2,8 @@
 // Arguments: the console's address, and pairs of certificate and key for alice, an administrator, and for olga.
 import assert from "node:assert/strict";
 import { lookUpAUser } from "./auditor-steps.mjs";
-import { newPage, withBrowser } from "./browser.mjs";
+import { newPage } from "./browser.mjs";
+import { withHeadlessShell } from "./headless-shell.mjs";
 import { revokeACredential } from "./credential-steps.mjs";
 import { helpUsersToSignIn } from "./operator-steps.mjs";
 
@@ -30,7 +31,7 @@ async function offered(page, role) {
   ];
 }
 
-await withBrowser(async (browser) => {
+await withHeadlessShell(async (browser) => {
   const alice = await enter(browser, files[0], files[1]);
   await alice.getByRole("button", { name: "Add a host" }).click();
   await alice.getByRole("button", { name: "Create token" }).click();

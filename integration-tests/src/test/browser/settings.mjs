@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { ADMINISTRATION } from "./administration-stories.mjs";
 import { backupsAreScheduledAndTakenOnRequest } from "./backup-stories.mjs";
-import { newPage, withBrowser } from "./browser.mjs";
+import { newPage } from "./browser.mjs";
+import { withHeadlessShell } from "./headless-shell.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 import { UPLOADS } from "./upload-stories.mjs";
@@ -234,7 +235,7 @@ async function onlyAWholeBackupIsSaved(page) {
   console.log(await page.getByRole("status").locator("code").textContent());
 }
 
-await withBrowser(async (browser) => {
+await withHeadlessShell(async (browser) => {
   const page = await newPage(browser);
   await page.goto(address);
   for (const story of [
