@@ -86,6 +86,10 @@ final class ExtremeCommands {
     private static final int MAX_TRIALS = 1_000_000;
 
     private final Chance chance;
+
+    /** The JDK creates them and parses their signatures at each call. */
+    private final Map<Class<?>, RecordComponent[]> componentsOf = new HashMap<>();
+
     private final Map<Class<?>, List<Object>> accepted = new HashMap<>();
 
     /**
@@ -129,7 +133,7 @@ final class ExtremeCommands {
 
     /** Empty when the constructor does not let it through. */
     private Optional<Object> record(Class<?> type, BrokerView view) {
-        RecordComponent[] components = type.getRecordComponents();
+        RecordComponent[] components = componentsOf.computeIfAbsent(type, Class::getRecordComponents);
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         Object[] values = Arrays.stream(components)
