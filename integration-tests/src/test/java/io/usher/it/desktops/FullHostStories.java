@@ -14,6 +14,7 @@ import io.usher.proto.v1.Session;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +42,9 @@ class FullHostStories {
                 "pool update office --counters=sessions,cpu",
                 "pool update office --counters=sessions --method=resource-based --auto-power=false");
 
+        // The first report under a limit still has the CPU use of the whole machine.
+        awaitCpu(lab.h1(), "is idle", permille -> permille < 300);
+
         Assignment alice = assignWhileBusy(ALICE, first, lab.h1(), lab.h2());
 
         site.run("pool update office --auto-power=true --method=depth-first");
@@ -54,16 +58,21 @@ class FullHostStories {
     private Assignment assignWhileBusy(LabUser user, CpuLimit limit, DesktopHost busy, DesktopHost idle) {
         Runnable stop = limit.exhaust();
         try {
-            site.awaitHost(idle, "is idle", host -> host.getLoad().getCpuPermille() < 300);
-            site.awaitHost(
-                    busy,
-                    "is busy",
-                    host -> host.getLoad().getProcessors() == 1
-                            && host.getLoad().getCpuPermille() >= 900);
+            awaitCpu(idle, "is idle", permille -> permille < 300);
+            awaitCpu(busy, "is busy", permille -> permille >= 900);
             return site.assign("--user=" + user.name() + " any");
         } finally {
             stop.run();
         }
+    }
+
+    /** Ignores reports from before the limit, which show the load of the whole machine. */
+    private void awaitCpu(DesktopHost host, String what, IntPredicate permille) {
+        site.awaitHost(
+                host,
+                what,
+                found -> found.getLoad().getProcessors() == 1
+                        && permille.test(found.getLoad().getCpuPermille()));
     }
 
     @Test

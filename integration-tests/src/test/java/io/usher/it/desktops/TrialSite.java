@@ -216,7 +216,9 @@ final class TrialSite implements AutoCloseable {
     }
 
     Desktop open(LabUser user, DesktopHost host, Assignment assignment) {
-        assertThat(assignment.getHost()).isEqualTo(name(host));
+        assertThat(assignment.getHost())
+                .as(() -> run("explain " + assignment.getSession()).replaceAll("\\s+", " "))
+                .isEqualTo(name(host));
         DesktopClient window = lab.connect(user, assignment.getEndpoint(), assignment.getTicket(), 0);
         return new Desktop(assignment, window, awaitDesktop(user, host, assignment.getSession()));
     }

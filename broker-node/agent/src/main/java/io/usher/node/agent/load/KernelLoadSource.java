@@ -14,11 +14,14 @@ public final class KernelLoadSource implements LoadSource {
     private static final int MILLIS = 1000;
     /** Clock ticks a second, which the kernel reports to programs as 100 on every Linux. */
     private static final long MICROS_PER_TICK = 10_000;
+    /** An agent that connects pings twice within a tick or two. Over so little time, a busy host looks idle. */
+    private static final long MIN_TICKS = 10;
 
     private final Path proc;
     private final ContainerLoad container;
     private ProcessorTimes before;
     private Optional<ContainerLoad.ProcessorUse> usedBefore;
+    private int cpuPermille;
 
     /**
      * Creates a source for the machine that this process runs on.
@@ -42,14 +45,17 @@ public final class KernelLoadSource implements LoadSource {
         Memory machine = Memory.parse(read("meminfo"));
         Memory memory = container.memory(machine).orElse(machine);
         Optional<ContainerLoad.ProcessorUse> used = container.processors(now.processors());
-        int permille = used.isPresent() && usedBefore.isPresent()
-                ? permille(now, used.get(), usedBefore.get())
-                : now.permilleSince(before);
+        // The total can also fall, as when a container loses processors.
+        if (Math.abs(now.total() - before.total()) >= MIN_TICKS * now.processors()) {
+            cpuPermille = used.isPresent() && usedBefore.isPresent()
+                    ? permille(now, used.get(), usedBefore.get())
+                    : now.permilleSince(before);
+            before = now;
+            usedBefore = used;
+        }
         int processors = used.map(use -> (int) ((use.milliprocessors() + MILLIS - 1) / MILLIS))
                 .orElse(now.processors());
-        before = now;
-        usedBefore = used;
-        return new LoadSample(permille, memory.used(), memory.total(), processors);
+        return new LoadSample(cpuPermille, memory.used(), memory.total(), processors);
     }
 
     /** Returns the used share of the container's limit. The ticks of all processors tell how much time has passed. */

@@ -44,8 +44,20 @@ class KernelLoadSourceTest {
         write("cpu 130 0 120 940 10 0 0 0 0 0\ncpu0 65 0 60 470 5 0\ncpu1 65 0 60 470 5 0\nctxt 1\n", MEMINFO);
 
         assertThat(source.sample()).isEqualTo(new LoadSample(250, (24668944L - 20321500L) * 1024, 24668944L * 1024, 2));
-        // Nothing has passed since: no share, rather than a division by zero.
-        assertThat(source.sample().cpuPermille()).isZero();
+    }
+
+    @Test
+    void repeatsTheShareUntilEnoughTimeHasPassedToMeasureIt() throws IOException {
+        write("cpu 0 0 0 0 0 0\n", MEMINFO);
+        KernelLoadSource source = new KernelLoadSource(proc);
+        write("cpu 90 0 0 10 0 0\n", MEMINFO);
+        assertThat(source.sample().cpuPermille()).isEqualTo(900);
+
+        assertThat(source.sample().cpuPermille()).isEqualTo(900);
+        write("cpu 90 0 0 16 0 0\n", MEMINFO);
+        assertThat(source.sample().cpuPermille()).isEqualTo(900);
+        write("cpu 94 0 0 16 0 0\n", MEMINFO);
+        assertThat(source.sample().cpuPermille()).isEqualTo(400);
     }
 
     @Test
