@@ -34,8 +34,8 @@ final class GatewayOptions {
             "brokers",
             new ListType<>(OptionTypes.ADDRESS),
             List.of(new Address("127.0.0.1", 7400)),
-            "Addresses of the site's brokers. List all of them: if one fails, the gateway tries the",
-            "next.");
+            "Addresses of the site's brokers. If one fails, the gateway tries the next. With",
+            "tls.directory it learns and saves the other brokers; otherwise, list all of them.");
     static final Option<String> SITE = Option.optional(
             "site", OptionTypes.IDENTIFIER_TEXT, "branch", "Site ID. Required if the brokers serve several sites.");
     static final ClientTlsOptions TLS = ClientTlsOptions.of(
