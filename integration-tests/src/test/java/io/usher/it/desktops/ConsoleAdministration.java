@@ -49,7 +49,7 @@ final class ConsoleAdministration implements AutoCloseable {
 
     /** Replaces the schedule of the first steps, and returns when each broker has one backup. */
     void scheduleBackups(String passphrase) throws IOException {
-        site.brokers().forEach(broker -> broker.type("rm -f /var/lib/usher-backups/*.backup"));
+        site.brokers().forEach(broker -> broker.type("rm /var/lib/usher-backups/*.backup"));
         play("backUpEveryBroker", site.portal(0), passphrase);
     }
 

@@ -73,6 +73,13 @@ final class InstalledSite implements Fixture {
         originalSesman = host.type(SESMAN);
         Files.writeString(host.file("/root/in-session"), IN_SESSION);
         followFirstSteps(followQuickStart());
+        await("the first backups")
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(usher("backup list"))
+                        .containsPattern("m1 .*VERIFIED")
+                        .containsPattern("m2 .*VERIFIED")
+                        .containsPattern("m3 .*VERIFIED"));
         // Otherwise every restart and every new certificate derives keys from the passphrase, for seconds each.
         usher("backup schedule --off");
         usher("resource create terminal --command-line xterm --pool office");
