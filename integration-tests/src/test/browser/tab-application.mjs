@@ -1,7 +1,7 @@
 // The tab follows an application while its window is covered, restored and maximized: TabStories.
 import assert from "node:assert/strict";
 import { compose } from "./input-method.mjs";
-import { inSession, open, signIn, withPage } from "./installed-site.mjs";
+import { inSession, onHost, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
@@ -27,7 +27,9 @@ await withPage(async (page) => {
   await compose(page, "日本😀");
   await page.keyboard.press("x");
   await page.keyboard.press("Control+a");
-  assert.equal(await inSession(user, "timeout 60 sh -c 'until xclip -o; do sleep 0.2; done'"), "日本😀x");
+  // xrdp 0.9, as in Debian 12, cannot receive emoji.
+  const expected = (await onHost("/usr/sbin/xrdp --version")).startsWith("xrdp 0.9") ? "日本\ufffdx" : "日本😀x";
+  assert.equal(await inSession(user, "timeout 60 sh -c 'until xclip -o; do sleep 0.2; done'"), expected);
   await page.screenshot({ path: "target/pictures/tab-application.png" });
   assert.deepEqual([...crashes, ...page.faults], []);
 }, { viewport: { width: 1100, height: 700 } });
