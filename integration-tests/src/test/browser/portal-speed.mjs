@@ -69,10 +69,15 @@ async function timeKeys(page, look) {
 
 const setMotion = (kind) => writeFileSync(join(site.homes[0], "alice", "motion"), kind);
 
-async function watchMotion(page, look, kind) {
+// Fields 14 and 15 of the file, which count hundredths of a second.
+const cpuSecondsOf = (pid) => readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ").slice(11, 13)
+  .reduce((sum, ticks) => sum + ticks / 100, 0);
+
+async function watchMotion(page, gatewayPid, look, kind) {
   setMotion(kind);
   await pause(1_500);
-  const totals = async () => [await page.evaluate(() => globalThis.received), await page.cpuSeconds(), Date.now()];
+  const totals = async () =>
+    [await page.evaluate(() => globalThis.received), await page.cpuSeconds(), Date.now(), cpuSecondsOf(gatewayPid)];
   const start = await totals();
   let frames = 0;
   for (let before = look(MOVING); Date.now() < start[2] + 1_000 * WATCHED_SECONDS; await pause(5)) {
@@ -80,11 +85,12 @@ async function watchMotion(page, look, kind) {
     frames += Number(!now.equals(before));
     before = now;
   }
-  const [bytes, cpuSeconds, milliseconds] = (await totals()).map((total, at) => total - start[at]);
+  const [bytes, cpuSeconds, milliseconds, gatewaySeconds] = (await totals()).map((total, at) => total - start[at]);
   return {
     [`moving ${kind}, frames a second`]: frames / WATCHED_SECONDS,
     [`moving ${kind}, Mbit/s`]: 8 * bytes / milliseconds / 1_000,
-    [`moving ${kind}, browser in % of a core`]: 100_000 * cpuSeconds / milliseconds
+    [`moving ${kind}, browser in % of a core`]: 100_000 * cpuSeconds / milliseconds,
+    [`moving ${kind}, gateway in % of a core`]: 100_000 * gatewaySeconds / milliseconds
   };
 }
 
@@ -116,7 +122,7 @@ async function openDesktop(page, port) {
   return await awaitInPage(page, "the desktop is shown", () => globalThis.shownAt) - clicked;
 }
 
-async function measure(page, port, { size, withText }) {
+async function measure(page, port, gatewayPid, { size, withText }) {
   const figures = { "click to picture, ms": await openDesktop(page, port) };
   // In earlier releases, only the pointer gives the desktop the focus.
   await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", x: 900, y: 200 });
@@ -125,9 +131,9 @@ async function measure(page, port, { size, withText }) {
   const [left, top] = await page.evaluate(() => globalThis.corner);
   const look = ([x, y, width]) => monitor.row(left + x, top + TOOLBAR + y, width);
   figures["key to picture, ms"] = await timeKeys(page, look);
-  Object.assign(figures, await watchMotion(page, look, "picture"));
+  Object.assign(figures, await watchMotion(page, gatewayPid, look, "picture"));
   figures["key to picture during motion, ms"] = await timeKeys(page, look);
-  Object.assign(figures, withText && await watchMotion(page, look, "text"));
+  Object.assign(figures, withText && await watchMotion(page, gatewayPid, look, "text"));
   setMotion("");
   return figures;
 }
@@ -175,7 +181,7 @@ try {
     const results = ports.map(() => []);
     for (let round = 0; round < ROUNDS; round++) {
       for (const [gateway, port] of ports.entries()) {
-        results[gateway].push(await measure(page, port, terms));
+        results[gateway].push(await measure(page, port, site.gateways[gateway].pid, terms));
       }
     }
     report(name, results);
