@@ -29,7 +29,7 @@ final class EarlyDisconnects {
 
     /** Records that the client of an admitted user has disconnected. */
     void left(Entry.Granted entry, Duration now) {
-        if (!presence.isHere(entry.session())) {
+        if (!isSettled(entry.session())) {
             waiting.put(entry.session(), new Departure(entry.fence(), now.plus(LATE_DESKTOP)));
         }
     }
@@ -54,7 +54,7 @@ final class EarlyDisconnects {
         waiting.entrySet().removeIf(departed -> {
             SessionId session = departed.getKey();
             if (presence.isHere(session)) {
-                return true;
+                return isSettled(session);
             }
             boolean isOver = now.compareTo(departed.getValue().until()) >= 0;
             if (isOver && presence.isWithoutDesktop(session)) {
@@ -68,5 +68,10 @@ final class EarlyDisconnects {
             return isOver;
         });
         return failed;
+    }
+
+    /** A desktop that its user has not reached may still end, and the arrival would then keep the session's seat. */
+    private boolean isSettled(SessionId session) {
+        return presence.isHere(session) && !presence.isArriving(session);
     }
 }
