@@ -1,6 +1,7 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
@@ -14,6 +15,9 @@ class ConsoleStories {
 
     @Test
     void aHostAndALicenceAreKeptForOneUser(InstalledSite site) throws IOException {
+        await("the sessions of earlier stories end, since they would keep the owner out")
+                .atMost(InstalledSite.LIMIT)
+                .untilAsserted(() -> assertThat(site.usher("session list --host h1")).doesNotContain("h1"));
         LabUser owner = site.newUser();
         LabUser other = site.newUser();
         site.usher("resource create planner --display-name Planner --command-line xterm --pool office");
