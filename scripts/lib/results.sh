@@ -80,6 +80,8 @@ closing_lines() {
     /^\[(INFO|WARNING|ERROR)\]/ { left = 0 }
     $0 ~ ENVIRON["FAILURE"] { left = 20 }
     left-- > 0 || $0 ~ ENVIRON["COUNTS"]' "$1" | cut -c 1-300
+  # These have the seed that repeats the order of the stories.
+  grep -E ' FAILED after [0-9]+ s, seed ' "$1" || true
   # A timeout, a crashed test process or a format error fails the run without failing a test.
   grep -qE "$failure" "$1" || awk '/^\[ERROR\] ./ && shown++ < 10' "$1" | cut -c 1-300
   { grep -E "$counts" "$1" || true; } | tr -d ',' | awk -v passed="$2" -v failed="$3" -v skipped="$4" '

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { newPage, withBrowser } from "./browser.mjs";
-import { awaitTerminal, open, run, signIn, usher } from "./installed-site.mjs";
+import { awaitTerminal, keepEvidence, open, run, signIn, usher } from "./installed-site.mjs";
 
 const [authority, addressOfName] = process.argv.slice(2);
 const pages = [];
@@ -151,10 +151,7 @@ await withBrowser(async (browser) => {
       console.log(`step ${++number}: ${await perform(browser, line.split("\t")) ?? ""}`);
     }
   } catch (error) {
-    for (const page of browser.contexts().flatMap((context) => context.pages())) {
-      console.log(await page.locator("body").innerText(), page.faults);
-      await page.screenshot({ path: process.env.LAB_SCREENSHOT });
-    }
+    await keepEvidence(browser, error).catch(console.error);
     throw error;
   }
   process.stdin.destroy();

@@ -23,22 +23,26 @@ export async function labPage(browser, options = {}) {
   return page;
 }
 
-// Runs a story with a page and its browser. After a failure it keeps the page's text and picture.
+// Runs a story with a page and its browser. After a failure it keeps the text and picture of every page.
 export function withPage(story, options = {}) {
   return withBrowser(async (browser) => {
     const page = await labPage(browser, options);
     try {
       await story(page, browser);
     } catch (error) {
-      await keepEvidence(page).catch(console.error);
+      await keepEvidence(browser, error).catch(console.error);
       throw error;
     }
   }, ["--no-proxy-server"]);
 }
 
-async function keepEvidence(page) {
-  console.log(await page.locator("body").innerText(), page.faults);
-  await page.screenshot({ path: process.env.LAB_SCREENSHOT });
+// The summary of a test run shows only the first lines, so the error comes first and each page takes one line.
+export async function keepEvidence(browser, error) {
+  console.log(error.stack);
+  for (const [number, page] of browser.contexts().flatMap((context) => context.pages()).entries()) {
+    console.log(`page ${number}:`, (await page.locator("body").innerText()).replace(/\s*\n\s*/g, " | "), page.faults);
+    await page.screenshot({ path: `${process.env.LAB_LOG}.${number}.png` });
+  }
 }
 
 export async function signIn(page, portal, user, password) {

@@ -240,7 +240,7 @@ final class InstalledSite implements Fixture {
                 "HOME=" + lab.clientHome(),
                 "LAB_USHER=" + Installation.ofThisBuild().home().resolve("bin/usher"),
                 "LAB_HOST_SHELL=" + String.join(" ", host.machine().shell()),
-                "LAB_SCREENSHOT=" + log + ".png"));
+                "LAB_LOG=" + log));
         return prefix;
     }
 
