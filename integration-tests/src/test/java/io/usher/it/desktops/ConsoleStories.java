@@ -17,7 +17,8 @@ class ConsoleStories {
     void aHostAndALicenceAreKeptForOneUser(InstalledSite site) throws IOException {
         await("the sessions of earlier stories end, since they would keep the owner out")
                 .atMost(InstalledSite.LIMIT)
-                .untilAsserted(() -> assertThat(site.usher("session list --host h1")).doesNotContain("h1"));
+                .untilAsserted(
+                        () -> assertThat(site.usher("session list --host h1")).doesNotContain("h1"));
         LabUser owner = site.newUser();
         LabUser other = site.newUser();
         site.usher("resource create planner --display-name Planner --command-line xterm --pool office");
