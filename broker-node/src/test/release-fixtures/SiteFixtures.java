@@ -9,6 +9,10 @@ import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.command.local.Backups;
 import io.usher.node.command.local.ProcessStarters;
 import io.usher.node.factor.Totp;
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.Purpose;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Peer;
@@ -22,34 +26,49 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Steps of {@code make} that no command offers: ca FOLDER, code FOLDER, digest STORE FILE, and answers FOLDER. */
+/**
+ * Steps of {@code make} that no command offers: ca FOLDER, certificates FOLDER, code FOLDER, digest STORE FILE, and
+ * answers FOLDER.
+ */
 final class SiteFixtures {
 
     private static final List<String> COMMANDS = List.of(
             "site get", "broker list", "role list", "folder list", "pool list", "resource list", "host list",
             "session list", "binding list", "schedule list", "notification rules", "notification list", "action list",
             "decision list", "queue list", "scaling list", "audit list", "token list", "pool usage",
-            "security get", "branding get", "gateway list", "sign-in list", "second-factor list");
+            "security get", "branding get", "gateway list", "sign-in list", "second-factor list", "credential list");
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Files.createDirectories(Path.of(arguments[1]));
         switch (arguments[0]) {
             case "ca" ->
                 SiteAuthority.found(new TlsDirectory(folder), "harbour", "b1", List.of("127.0.0.1"), Instant.now());
+            case "certificates" -> writeCertificates(folder);
             case "code" -> {
                 String secret = Files.readString(folder.resolve("totp-secret.txt")).strip();
                 System.out.println(Totp.code(BaseEncoding.base32().decode(secret), Totp.step(Instant.now())));
             }
             case "answers" -> writeAnswers(folder);
             case "digest" -> Files.writeString(Path.of(arguments[2]), digestOfStore(folder) + "\n");
-            default -> throw new IllegalArgumentException("expected ca, code, digest or answers: " + arguments[0]);
+            default -> throw new IllegalArgumentException("unknown step: " + arguments[0]);
         }
+    }
+
+    /** A company's CA and a portal's certificate from it, valid on whatever day the tests run. */
+    private static void writeCertificates(Path folder) throws IOException {
+        Instant start = Instant.parse("2020-01-01T00:00:00Z");
+        Duration validity = Duration.ofDays(36_500);
+        Authority authority = Authority.create("Corp", start, validity);
+        Holder portal = new Holder("desk.example", List.of(), List.of("desk.example"));
+        PemFiles.write(folder, "ca", authority.credentials());
+        PemFiles.write(folder, "portal", authority.issue(portal, Purpose.SERVER, start, validity));
     }
 
     /** Not always that of the backup, because a broker adds log entries of its own. */
