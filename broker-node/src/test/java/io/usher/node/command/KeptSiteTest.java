@@ -18,6 +18,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.state.StateImage;
 import io.usher.node.broker.KeptFiles;
+import io.usher.node.broker.KeptSecrets;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.command.local.Backups;
 import io.usher.node.command.local.ProcessStarters;
@@ -68,6 +69,7 @@ class KeptSiteTest {
     private static final List<String> QUESTIONS_SINCE_LEVEL_3 = List.of("token list", "pool usage");
     private static final List<String> QUESTIONS_SINCE_LEVEL_4 =
             List.of("security get", "branding get", "gateway list", "sign-in list", "second-factor list");
+    private static final List<String> QUESTIONS_SINCE_LEVEL_5 = List.of("credential list");
 
     @TempDir
     private Path folder;
@@ -75,12 +77,7 @@ class KeptSiteTest {
     @ParameterizedTest
     @EnumSource
     void theStoreHoldsWhatWasWritten(KeptFiles kept) throws IOException {
-        kept.unpackStore(folder);
-        Peer self = new Peer(new BrokerId("b1"), "127.0.0.1:17401", "127.0.0.1:17402");
-        PeerGroup group = new PeerGroup(new SiteId("harbour"), self.id(), List.of(self), Optional.empty());
-
-        try (SurvivingDirectory directory =
-                SurvivingDirectory.open(group, new StorageSettings(folder, false, 16L << 20))) {
+        try (SurvivingDirectory directory = openStore(kept)) {
             StateImage image = StoredState.read(directory).image();
 
             assertThat(directory.snapshots().list().get(0).index())
@@ -88,6 +85,14 @@ class KeptSiteTest {
                     .isPositive()
                     .isLessThan(image.applied().index() - 5);
             saysWhatTheReleaseSaid(kept, image, "store-digest.txt");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.usher.node.broker.KeptFiles#sinceLevel5")
+    void theKeyInTheStoreOpensItsSecrets(KeptFiles kept) throws IOException {
+        try (SurvivingDirectory directory = openStore(kept)) {
+            KeptSecrets.assertConfigOpens(StoredState.read(directory).image(), folder, kept.file("secrets"));
         }
     }
 
@@ -107,6 +112,10 @@ class KeptSiteTest {
             JsonElement written = kept.json("settings.json");
             // The only thing in it that is the other site's own.
             written.getAsJsonObject().getAsJsonObject("site").remove("displayName");
+            if (kept.level().covers(FeatureLevel.SITE_CONFIG)) {
+                assertThat(copy.out()).contains("config/sign-in", "config/windows-exporter");
+                written.getAsJsonObject().getAsJsonArray("config").asList().removeIf(KeptSiteTest::needsSecret);
+            }
             JsonElement copied =
                     JsonParser.parseString(run(broker, "site export-settings").out());
             assertThat(asFarAs(written, copied)).isEqualTo(written);
@@ -119,12 +128,29 @@ class KeptSiteTest {
         try (SampleBroker broker = new SampleBroker(kept.backup())) {
             String before = run(broker, "export").out();
             assertThat(run(broker, "resource delete vault --yes").exit()).isZero();
+            if (kept.level().covers(FeatureLevel.SITE_CONFIG)) {
+                Run unset = run(broker, "site config unset windows agentless-hosts");
+                assertThat(unset.exit()).as(unset.err()).isZero();
+            }
 
             Run apply = run(broker, "apply -f " + kept.file("settings.yaml"));
 
             assertThat(apply.exit()).as(apply.err()).isZero();
             assertThat(run(broker, "export").out()).contains("vault").isEqualTo(before);
         }
+    }
+
+    private SurvivingDirectory openStore(KeptFiles kept) throws IOException {
+        kept.unpackStore(folder);
+        Peer self = new Peer(new BrokerId("b1"), "127.0.0.1:17401", "127.0.0.1:17402");
+        PeerGroup group = new PeerGroup(new SiteId("harbour"), self.id(), List.of(self), Optional.empty());
+        return SurvivingDirectory.open(group, new StorageSettings(folder, false, 16L << 20));
+    }
+
+    /** An export has no secrets, so a copy leaves out the sections that need one. */
+    private static boolean needsSecret(JsonElement setting) {
+        String key = setting.getAsJsonObject().get("key").getAsString();
+        return key.startsWith("sign-in.") || key.startsWith("windows-exporter.");
     }
 
     /** Settings of level 2 must also fit a site of level 1. */
@@ -165,6 +191,9 @@ class KeptSiteTest {
         }
         if (kept.level().covers(FeatureLevel.SECURITY)) {
             questions.addAll(QUESTIONS_SINCE_LEVEL_4);
+        }
+        if (kept.level().covers(FeatureLevel.CREDENTIALS)) {
+            questions.addAll(QUESTIONS_SINCE_LEVEL_5);
         }
         return questions;
     }

@@ -19,7 +19,8 @@ import java.util.zip.ZipInputStream;
 public enum KeptFiles {
     RELEASE_513E58F("release-513e58f", 2),
     RELEASE_6E275B98("release-6e275b98", 3),
-    RELEASE_6F825482("release-6f825482", 4);
+    RELEASE_6F825482("release-6f825482", 4),
+    RELEASE_F76A8454("release-f76a8454", 5);
 
     private final String folder;
     private final int level;
@@ -32,6 +33,11 @@ public enum KeptFiles {
     /** The releases that have an access record and backups with keys. */
     public static Stream<KeptFiles> sinceLevel4() {
         return Stream.of(values()).filter(kept -> kept.level >= 4);
+    }
+
+    /** The releases that have a site configuration, scheduled backups and credentials. */
+    public static Stream<KeptFiles> sinceLevel5() {
+        return Stream.of(values()).filter(kept -> kept.level >= 5);
     }
 
     /** The feature level of the site. */

@@ -54,7 +54,9 @@ class FrozenLevelTest {
     /** Oldest first. */
     static List<Release> releases() {
         return List.of(
-                new Release("6e275b98", new FeatureLevel(3), 288), new Release("6f825482", new FeatureLevel(4), 360));
+                new Release("6e275b98", new FeatureLevel(3), 288),
+                new Release("6f825482", new FeatureLevel(4), 360),
+                new Release("f76a8454", new FeatureLevel(5), 336));
     }
 
     /** @param digests how many its histories have */

@@ -28,7 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreviousReleaseTest {
 
     @ParameterizedTest
-    @CsvSource({"release-0.1.0, 1", "release-513e58f, 2", "release-6e275b98, 3", "release-6f825482, 4"})
+    @CsvSource({
+        "release-0.1.0, 1",
+        "release-513e58f, 2",
+        "release-6e275b98, 3",
+        "release-6f825482, 4",
+        "release-f76a8454, 5"
+    })
     void readsItsSnapshotAsTheSameStateAndWritesTheSameBytes(String release, int level) throws IOException {
         byte[] snapshot = bytes(release + "/snapshot.hex");
         StateImage image = image(snapshot);
@@ -42,7 +48,7 @@ class PreviousReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"release-513e58f, 2", "release-6e275b98, 3", "release-6f825482, 4"})
+    @CsvSource({"release-513e58f, 2", "release-6e275b98, 3", "release-6f825482, 4", "release-f76a8454, 5"})
     void writesItsCommandsWithTheSameBytes(String release, int level) throws IOException {
         byte[] written = bytes(release + "/entry.hex");
         LogEntryCodec.Entry entry = LogEntryCodec.decode(ByteBuffer.wrap(written));
