@@ -42,7 +42,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A site goes from an earlier release to this build and back under load, and then forward for good. */
+/**
+ * A site goes from an earlier release to this build and back under load, and then forward for good. Its feature level
+ * is raised if the release has a lower one; {@link FeatureLevelIT} raises a level whatever the releases have.
+ */
 @Tag("alone")
 @Tag("upgrade")
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
@@ -144,11 +147,14 @@ class UpgradeIT {
 
     private static void keepsItsLevel(TestCluster cluster, EarlierRelease earlier) throws IOException {
         assertThat(levelOf(cluster)).isEqualTo(earlier.level());
+        String status = cluster.run(cluster.broker("b1"), "cluster", "status", "-o", "wide")
+                .output();
         if (earlier.hasLowerLevel()) {
-            assertThat(cluster.run(cluster.broker("b1"), "cluster", "status", "-o", "wide")
-                            .output())
+            assertThat(status)
                     .contains("feature level " + earlier.level() + " (all brokers support " + FeatureLevel.highest()
                             + ": 'usher site upgrade')");
+        } else {
+            assertThat(status).contains("b1").doesNotContain("usher site upgrade");
         }
     }
 
