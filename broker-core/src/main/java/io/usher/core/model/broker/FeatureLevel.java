@@ -62,7 +62,7 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** A second factor precedes a password change, users' actions leave the audit trail, and groups follow domains. */
     public static final FeatureLevel ACCOUNT_PROTECTION = new FeatureLevel(5);
 
-    /** Level 4 is released and frozen: a new command, field or decision needs level 5. */
+    /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
     private static final int HIGHEST = 5;
 
     public FeatureLevel {
