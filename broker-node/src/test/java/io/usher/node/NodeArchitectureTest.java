@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.usher.node.files.AtomicFile;
 import io.usher.node.process.ChildProcess;
@@ -64,6 +65,10 @@ class NodeArchitectureTest {
     private static final DescribedPredicate<JavaClass> CORE_BUT_ITS_WORDS = resideInAPackage("io.usher.core..")
             .and(resideOutsideOfPackage("io.usher.core.model.."))
             .as("the core but the words of its model");
+
+    /** Here, because importing the classes takes most of the time. */
+    @ArchTest
+    static final ArchTests modules = ArchTests.in(ModuleRules.class);
 
     @ArchTest
     static final ArchRule ratisStaysInReplication = noClasses()

@@ -19,9 +19,12 @@ import io.usher.core.model.session.SessionParts;
 import io.usher.core.model.session.SessionStatus;
 import io.usher.core.model.session.SessionSubject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,21 +42,23 @@ class SessionsByUserTest {
         List<UserName> users = IntStream.range(0, 500)
                 .mapToObj(n -> new UserName((n % 3 == 0 ? "Aa" : n % 3 == 1 ? "BB" : "user-") + n / 3))
                 .toList();
-        List<Session> expected = new ArrayList<>();
+        List<Session> all = new ArrayList<>();
+        Map<UserName, List<Session>> byUser = new HashMap<>();
+        Function<UserName, List<Session>> expected = user -> byUser.computeIfAbsent(user, absent -> new ArrayList<>());
         for (int step = 1; step <= STEPS; step++) {
             boolean grows = step % 5_000 < 2_500;
-            if (expected.isEmpty() || (chance.nextInt(4) == 0) != grows) {
+            if (all.isEmpty() || (chance.nextInt(4) == 0) != grows) {
                 Session session = session(step, users.get(chance.nextInt(users.size())));
-                expected.add(session);
+                all.add(session);
+                expected.apply(session.user()).add(session);
                 table.add(session);
             } else {
-                table.remove(expected.remove(chance.nextInt(expected.size())));
+                Session session = all.remove(chance.nextInt(all.size()));
+                expected.apply(session.user()).remove(session);
+                table.remove(session);
             }
             UserName asked = users.get(chance.nextInt(users.size()));
-            assertThat(table.of(asked))
-                    .isEqualTo(expected.stream()
-                            .filter(session -> session.user().equals(asked))
-                            .toList());
+            assertThat(table.of(asked)).isEqualTo(expected.apply(asked));
         }
     }
 

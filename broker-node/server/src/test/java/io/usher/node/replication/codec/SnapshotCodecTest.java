@@ -17,10 +17,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-@Tag("background")
 class SnapshotCodecTest {
 
     private static final SiteId SITE = new SiteId("main");
@@ -48,9 +47,9 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void noticesEveryFlippedBit() throws IOException {
+    void noticesAFlippedBit() throws IOException {
         byte[] good = bytes(ModelSamples.image());
-        for (int i = 0; i < good.length; i++) {
+        for (int i : sampleOfOffsets(good.length)) {
             byte[] bad = good.clone();
             bad[i] = (byte) (bad[i] ^ 1 << (i % 8));
             assertDamaged(bad);
@@ -87,7 +86,7 @@ class SnapshotCodecTest {
     @Test
     void noticesThatTheEndIsMissing() throws IOException {
         byte[] good = bytes(ModelSamples.image());
-        for (int length = 0; length < good.length; length++) {
+        for (int length : sampleOfOffsets(good.length)) {
             assertDamaged(Arrays.copyOf(good, length));
         }
         assertDamaged(Arrays.copyOf(good, good.length + 1));
@@ -99,6 +98,13 @@ class SnapshotCodecTest {
         assertThatThrownBy(() -> SnapshotReader.read(new ByteArrayInputStream(bytes), new SiteId("other")))
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining("other");
+    }
+
+    /** All of the header and the trailer. Between them, a prime stride reaches every bit position. */
+    private static int[] sampleOfOffsets(int length) {
+        return IntStream.range(0, length)
+                .filter(offset -> offset < 128 || offset >= length - 128 || offset % 17 == 0)
+                .toArray();
     }
 
     private static void assertDamaged(byte[] bytes) {

@@ -5,8 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -15,9 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Which packages make up each module, which modules may use which, and that packages form no cycle. */
-@AnalyzeClasses(packages = "io.usher.node", importOptions = ProductionClasses.class)
-@ArchTag("any-jdk")
-class ModuleArchitectureTest {
+class ModuleRules {
     @ArchTest
     static final ArchRule modulesDependDownwards = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
