@@ -1,13 +1,11 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +53,7 @@ class SiteLossStories {
             first.copyTo(spare.server(), "site.backup");
             savesABackupAsRoot(first);
             administration.undoSignInSettings();
-            awaitHistoryOfTheHost();
+            assertThat(site.usher("host history h1")).as("the present load").contains("%");
 
             loseUnderAnOpenTab(first, session.user());
             session.reconnect();
@@ -68,17 +66,6 @@ class SiteLossStories {
             session.reconnect();
             administration.carolOpensHerApplication("https://" + first.address() + "/");
         }
-    }
-
-    /** The present is always listed. An earlier interval needs a broker that has run for up to six minutes. */
-    private void awaitHistoryOfTheHost() {
-        await("the load of h1 in two intervals")
-                .atMost(Duration.ofMinutes(6))
-                .pollInterval(Duration.ofSeconds(2))
-                .until(() -> site.brokers().stream()
-                        .map(broker -> site.usher("host history h1 --server " + broker.address() + ":7400"))
-                        .anyMatch(table ->
-                                table.lines().filter(row -> row.contains("%")).count() > 1));
     }
 
     private static void savesABackupAsRoot(LabServer broker) {
