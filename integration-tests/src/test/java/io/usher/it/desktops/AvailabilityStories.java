@@ -243,7 +243,7 @@ class AvailabilityStories {
         host.type(InstalledSite.commandToAdd(user) + " && adduser xrdp ssl-cert && systemctl stop xrdp");
         Files.writeString(host.file(home + "/.xsession"), "openbox & " + startEditor() + " && touch ready; wait\n");
         documents.add(host.file(home + "/notes.txt"));
-        site.usher("pool create plain");
+        site.createPermanentPool("plain");
         site.runInBrowser("host-administration.mjs", "addToTheWrongPoolAndMove", SHARED_PORTAL, host.address());
         host.type("systemctl start xrdp");
         site.usher("resource create plain --pool plain");

@@ -1,7 +1,6 @@
 package io.usher.it.desktops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
@@ -13,12 +12,14 @@ import org.junit.jupiter.api.Test;
 @Tag("desktops")
 class ConsoleStories {
 
+    private final InstalledSite site;
+
+    ConsoleStories(InstalledSite site) {
+        this.site = site;
+    }
+
     @Test
-    void aHostAndALicenceAreKeptForOneUser(InstalledSite site) throws IOException {
-        await("the sessions of earlier stories end, since they would keep the owner out")
-                .atMost(InstalledSite.LIMIT)
-                .untilAsserted(
-                        () -> assertThat(site.usher("session list --host h1")).doesNotContain("h1"));
+    void aHostAndALicenceAreKeptForOneUser() throws IOException {
         LabUser owner = site.newUser();
         LabUser other = site.newUser();
         site.usher("resource create planner --display-name Planner --command-line xterm --pool office");

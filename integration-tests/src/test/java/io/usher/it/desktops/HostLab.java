@@ -2,6 +2,7 @@ package io.usher.it.desktops;
 
 import com.google.common.base.Suppliers;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.CleanSite;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
 import java.nio.file.Path;
@@ -27,8 +28,9 @@ final class HostLab implements Fixture {
     private final TrialSite site;
     private final DesktopHost h1;
     private final DesktopHost h2;
+    private final CleanSite clean;
     private final Map<DesktopHost, CpuLimit> cpuLimits = new HashMap<>();
-    private final Supplier<AgentlessHosts> agentless = Suppliers.memoize(() -> AgentlessHosts.addTo(this));
+    private final Supplier<AgentlessHosts> agentless = Suppliers.memoize(this::addAgentlessHosts);
 
     HostLab(Workspace workspace) {
         logs = workspace.folder().resolve("lab");
@@ -42,6 +44,13 @@ final class HostLab implements Fixture {
         h2 = site.join(addHost(workspace, "h2"), cluster.endpoints());
         site.run("host update h1 --label=zone=east");
         site.run("host update h2 --label=zone=west");
+        clean = new CleanSite(cluster);
+    }
+
+    private AgentlessHosts addAgentlessHosts() {
+        AgentlessHosts added = AgentlessHosts.addTo(this);
+        clean.expectCurrentSettings();
+        return added;
     }
 
     private DesktopHost addHost(Workspace workspace, String name) {
@@ -90,6 +99,11 @@ final class HostLab implements Fixture {
         machines.closeClients();
         h1.clearUsers(USERS);
         h2.clearUsers(USERS);
+    }
+
+    @Override
+    public List<String> leftovers() {
+        return clean.leftovers();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.fixture.CleanSite;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class InstalledSite implements Fixture {
     private final List<LabServer> brokers = new ArrayList<>();
     private final LabServer host;
     private final String originalSesman;
+    private final CleanSite clean;
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
     private @Nullable Hypervisor spare;
     private int users;
@@ -83,6 +85,7 @@ final class InstalledSite implements Fixture {
         // Otherwise every restart and every new certificate derives keys from the passphrase, for seconds each.
         usher("backup schedule --off");
         usher("resource create terminal --command-line xterm --pool office");
+        clean = new CleanSite(this::usher);
     }
 
     /** Returns the output of {@code usher site create}. */
@@ -251,6 +254,12 @@ final class InstalledSite implements Fixture {
         return workspace.keep(new RunningScript(process, log));
     }
 
+    /** Creates a pool that only this story uses, and that remains afterwards with its hosts. */
+    void createPermanentPool(String id) {
+        usher("pool create " + id);
+        clean.ignorePool(id);
+    }
+
     /** Undoes a change after the story has passed, latest first. */
     void afterStory(AutoCloseable step) {
         undo.push(step);
@@ -261,6 +270,13 @@ final class InstalledSite implements Fixture {
         while (!undo.isEmpty()) {
             undo.pop().close();
         }
+    }
+
+    @Override
+    public List<String> leftovers() {
+        String status = attempt("cluster status").output();
+        boolean allBrokersServe = status.contains(" PRIMARY ") && status.split(" SECONDARY ", -1).length == 3;
+        return allBrokersServe ? clean.leftovers() : List.of("a broker is missing: " + status);
     }
 
     @Override

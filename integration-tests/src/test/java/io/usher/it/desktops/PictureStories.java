@@ -15,8 +15,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class PictureStories {
 
+    private final PortalLab lab;
+
+    PictureStories(PortalLab lab) {
+        this.lab = lab;
+    }
+
     @Test
-    void pictureMatchesTheHostsScreenWithEachDecoderAndBrowser(PortalLab lab) throws IOException {
+    void pictureMatchesTheHostsScreenWithEachDecoderAndBrowser() throws IOException {
         BrowserScript.assumeTools();
 
         lab.playStory("portal-picture.mjs", "picture", Map.of());

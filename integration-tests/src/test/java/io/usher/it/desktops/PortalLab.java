@@ -12,6 +12,7 @@ import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.desktops.DesktopPortals.RunningPortal;
+import io.usher.it.fixture.CleanSite;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.signin.Nginx;
@@ -58,6 +59,7 @@ final class PortalLab implements Fixture {
     private final TestCertificate certificate;
     private final TestProvider provider;
     private final String signInMethods;
+    private final CleanSite clean;
     private final String calculatorAddress = "127.0.0.1:" + FreePorts.next(1);
     private final Supplier<RunningPortal> gateway = Suppliers.memoize(this::startGateway);
     private final Supplier<RunningPortal> gatewayWithoutTls = Suppliers.memoize(this::startGatewayWithoutTls);
@@ -89,6 +91,7 @@ final class PortalLab implements Fixture {
         hosts.forEach(site::awaitHost);
         hosts.forEach(portals::reach);
         site.open(hosts.get(1), false);
+        clean = new CleanSite(cluster);
     }
 
     DesktopLab machines() {
@@ -154,6 +157,7 @@ final class PortalLab implements Fixture {
                 "--default-rule=deny");
         site.awaitHost(host);
         portals.reach(host);
+        clean.expectCurrentSettings();
     }
 
     /** Adds a host to the desktop's pool for this story, so that no later story meets the damage done to it. */
@@ -265,6 +269,11 @@ final class PortalLab implements Fixture {
             undo.pop().run();
         }
         cluster.awaitEveryBroker();
+    }
+
+    @Override
+    public List<String> leftovers() {
+        return clean.leftovers();
     }
 
     @Override

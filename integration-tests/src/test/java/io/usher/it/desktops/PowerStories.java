@@ -59,7 +59,6 @@ class PowerStories {
     }
 
     @Test
-    @Tag("release")
     void theNextUserGetsACleanMachine() throws IOException {
         LabUser first = site.newUser();
         LabUser next = site.newUser();
@@ -82,7 +81,6 @@ class PowerStories {
     }
 
     @Test
-    @Tag("release")
     void libvirtStartsStopsAndWakesAGuest() throws IOException {
         addStoppedGuest();
         site.usher("host start guest");
@@ -104,7 +102,6 @@ class PowerStories {
     /** A guest that got its saved memory back would not boot, and its clean disk would show no boot at all. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("release")
     void libvirtResetsTheDiskAndTheSavedMemoryOfAGuest(boolean hasOverlay) throws IOException {
         addStoppedGuest();
         if (hasOverlay) {
@@ -185,7 +182,7 @@ class PowerStories {
         hypervisor.takeSnapshotOfContainer();
         site.usher("host stop vm1");
         site.usher("pool update " + pool + " --auto-power true --min-running-hosts 0 --spare-seats 0 --stop-delay 1s");
-        site.afterStory(() -> site.usher("pool update " + pool + " --auto-power false"));
+        site.afterStory(() -> site.usher("pool update " + pool + " --auto-power false --stop-delay 15m"));
         awaitOff("vm1");
     }
 

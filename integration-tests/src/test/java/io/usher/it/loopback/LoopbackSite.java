@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.client.UsherClient;
 import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.fixture.CleanSite;
 import io.usher.it.fixture.Fixture;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.traffic.CheckedRun;
@@ -35,6 +36,7 @@ final class LoopbackSite implements Fixture {
     private final TestCluster cluster;
     private final Path defaultSettings;
     private final UsherClient client;
+    private final CleanSite clean;
     private int story = 1;
     private List<String> earlierHosts = List.of();
     private CheckedRun run;
@@ -45,6 +47,7 @@ final class LoopbackSite implements Fixture {
         cluster = workspace.start(TestCluster.aCluster().with("agents.ping-interval", "500ms"));
         defaultSettings = Files.writeString(workspace.folder().resolve("settings.yaml"), DEFAULT_SETTINGS);
         client = cluster.client();
+        clean = new CleanSite(cluster);
         run = workspace.record(cluster);
         firstTerm = term();
     }
@@ -104,10 +107,16 @@ final class LoopbackSite implements Fixture {
                 cluster.awaitPrimary(), "apply", "--file=" + defaultSettings, "--prune", "--yes", "--timeout=60s");
         assertThat(result.status()).as(result.output()).isZero();
         earlierHosts = Farm.hosts(client).stream().map(Host::getName).toList();
+        clean.ignorePool(pool());
         story++;
         cluster.awaitEqualDigests();
         run = workspace.record(cluster);
         firstTerm = term();
+    }
+
+    @Override
+    public List<String> leftovers() {
+        return clean.leftovers();
     }
 
     private long term() {
