@@ -133,6 +133,9 @@
     <!-- False in the modules that other programs compile against: a release has their sources and Javadoc. -->
     <module.internal>true</module.internal>
 
+    <!-- -Darchive.skip: no class archive, without which commands start more slowly. -->
+    <archive.skip>false</archive.skip>
+
     <!-- JVM options of the tests, those of a command; a module may add its own through argLine. -->
     <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.transport.noNative=true</test.jvm.options>
     <argLine>${test.jvm.options}</argLine>
@@ -140,10 +143,12 @@
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- Test processes at a time in one module: one for each core. With more, tests fail on timeouts. -->
     <test.forks>1C</test.forks>
+    <!-- The same in the modules whose tests run brokers, and so spend much of their time waiting. -->
+    <test.waiting.forks>2.5C</test.waiting.forks>
     <!-- Seconds after which a process of unit tests is considered hung and is killed. -->
     <test.timeout>1800</test.timeout>
-    <!-- JUnit tags, which integration-tests/README.md lists. scripts/test sets them for each tier. -->
-    <test.excluded.groups>desktops,upgrade,release,benchmark</test.excluded.groups>
+    <!-- The JUnit tags of tests that need scripts/test, which selects tests by the budget table instead. -->
+    <test.excluded.groups>desktops,upgrade</test.excluded.groups>
   </properties>
 
   <dependencyManagement>
@@ -881,7 +886,7 @@
                       <include>io/usher/node/rdp/**/*Test.java</include>
                       <include>io/usher/node/wire/**/*Test.java</include>
                     </includes>
-                    <reportsDirectory>${project.build.directory}/surefire-reports-native-sockets</reportsDirectory>
+                    <reportNameSuffix>native-sockets</reportNameSuffix>
                   </configuration>
                 </execution>
               </executions>
@@ -933,7 +938,7 @@
                       <include>io/usher/node/**/PeerStatusesTest.java</include>
                       <include>io/usher/node/**/TlsGroupTest.java</include>
                     </includes>
-                    <reportsDirectory>${project.build.directory}/surefire-reports-newer-jdk</reportsDirectory>
+                    <reportNameSuffix>newer-jdk</reportNameSuffix>
                   </configuration>
                 </execution>
               </executions>

@@ -14,6 +14,10 @@
   <name>Usher broker node</name>
   <description>Assembles server, agent, gateway, CLI and installer into the program usher and its installation.</description>
 
+  <properties>
+    <test.forks>${test.waiting.forks}</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.usher</groupId>
@@ -130,6 +134,13 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- So that the transcripts, which take longest in the quick run, start early. -->
+          <runOrder>alphabetical</runOrder>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -189,6 +200,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${archive.skip}</skip>
               <executable>${project.basedir}/src/main/assembly/list-classes</executable>
               <arguments>
                 <argument>${project.build.directory}/usher</argument>
@@ -206,6 +218,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${archive.skip}</skip>
               <executable>${project.build.directory}/usher/lib/archive-classes</executable>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

@@ -16,8 +16,7 @@
   <description>The broker: replication, API and the duties of the primary.</description>
 
   <properties>
-    <!-- Tests of Raft groups spend much of their time waiting for elections and timeouts. -->
-    <test.forks>1.5C</test.forks>
+    <test.forks>${test.waiting.forks}</test.forks>
   </properties>
 
   <dependencies>

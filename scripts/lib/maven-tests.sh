@@ -1,49 +1,49 @@
 # shellcheck shell=bash
-# The Maven runs of scripts/test. To be sourced after setup.sh, with the root as the current folder.
-# In one Maven build each module would wait for the tests of those that it depends on. So the modules are compiled once
-# and installed into the local Maven repository, and the tests run from there.
+# The Maven runs of scripts/test. To be sourced after setup.sh and budget.sh, with the root as the current folder.
+# The build installs the modules into the local Maven repository, so that later runs need only the module they test.
 
 log=.usher/test.log
-# Set by the caller: the JUnit tags to leave out, and the user's options.
-excluded_tags=""
+# Set by the caller: the seed, and the user's options.
 maven_options=()
 
-# Appends to $log, and fails if Maven or a test does. Every module is tested even if the tests of an earlier one fail.
+# Prints a line with the time since the start.
+progress() {
+  printf '%3d:%02d  %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
+}
+
+# Appends to $log, and fails if Maven or a test does. A failed test does not keep other modules from being tested.
 maven() {
-  mvn --batch-mode --no-transfer-progress --fail-at-end -Dmaven.test.failure.ignore=true \
-    "-Dtest.excluded.groups=$excluded_tags" "$@" "${maven_options[@]}" 2>&1 | copy_to_log
+  mvn --batch-mode --no-transfer-progress --fail-at-end -Dmaven.test.failure.ignore=true -Dtest.excluded.groups=none \
+    "$@" "${maven_options[@]}" 2>&1 | tee -a "$log" | show_progress
 }
 
-# Line by line, because two runs may write at once.
-copy_to_log() {
+# Names each module that is built, each class of integration tests that ends, and each test that fails.
+show_progress() {
   local line status=0
+  local module="^\[INFO\] Installing $PWD/(.*)/pom\.xml to "
+  local class='Tests run: [1-9].* -- in io\.usher\.it\.([a-z]+\.)?([A-Za-z]+(IT|Stories))$'
+  local failure='^\[ERROR\] ([a-z]+\.)+(.*) -- Time elapsed: .*<<<'
   while IFS= read -r line; do
-    say "$line"
-    say "$line" >&3
     [[ "$line" != "[ERROR]"* ]] || status=1
-  done 3>>"$log"
+    if [[ "$line" =~ $module ]]; then
+      progress "  ${BASH_REMATCH[1]}"
+    elif [[ "$line" =~ $failure ]]; then
+      progress "  FAILED: ${BASH_REMATCH[2]}"
+    elif [[ "$line" =~ $class ]]; then
+      progress "  ${BASH_REMATCH[2]}"
+    fi
+  done < <(grep --text --line-buffered -E '^\[(ERROR\]|INFO\] Installing|[A-Z]+\] Tests run)')
   return "$status"
 }
 
-# Two modules at a time, because javac uses one core.
+# Several modules at a time, because javac uses one core and many tests wait.
 build() {
-  maven --threads 2 "$@" install -DskipTests -DskipITs
+  maven --threads 2 -Dspotless.check.skip -DskipITs '-P!native-sockets' "$@" install
 }
 
-# Runs Surefire goals on two groups of modules at a time.
-unit_tests() {
-  unit_tests_then true "$@"
-}
-
-# The same, and then a command in the place of the group that ends first. Usage: unit_tests_then COMMAND GOAL...
-unit_tests_then() {
-  local status=0 longer_group group=broker-node/server,broker-node/gateway,broker-node/common
-  maven --projects "!${group//,/,!}" "${@:2}" &
-  longer_group=$!
-  maven --projects "$group" "${@:2}" || status=1
-  "$1" || status=1
-  wait "$longer_group" || status=1
-  return "$status"
+# Whether the last build reached its end, although tests may have failed.
+is_built() {
+  [[ "$(grep --text -E '^\[INFO\] BUILD ' "$log" | tail -n 1)" == *SUCCESS ]]
 }
 
 # Runs an execution of Failsafe in the root pom, or default-cli. Usage: integration_tests EXECUTION [OPTION...]
@@ -53,22 +53,13 @@ integration_tests() {
     maven --projects integration-tests "failsafe:integration-test@$1" failsafe:verify "${@:2}"
 }
 
-# Makes later test brokers start faster. Commands and installed packages keep the archive that users have.
-archive_broker_classes() {
-  local archive="$PWD/integration-tests/target/broker.jsa"
-  maven_options+=("-Dusher.archive=$archive")
-  integration-tests/src/test/archive-test-classes "$PWD/broker-node/target/usher" \
-    "$PWD/integration-tests/target/tools/lib/usher-tools.jar" "$PWD/broker-node/target/broker.classlist" "$archive"
-}
-
 # Prints the source files that have a test: find_tests CLASS METHOD, where CLASS may be * and METHOD empty.
 find_tests() {
   local file pattern='@(Suite|[A-Za-z]*Test(Factory)?)\b|extends FuzzTarget'
   [[ -z "$2" ]] || pattern=" $2\\("
-  find proto broker-* integration-tests \( -name target -o -name node_modules \) -prune -o \
-    -path "*/src/test/java/*/${1//.//}.java" -regextype posix-extended -regex '.*(Test|IT|Stories|Benchmark)\.java' \
-    -print | while read -r file; do
-    ! grep -qE "$pattern" "$file" || say "$file"
+  test_sources | while read -r file; do
+    # shellcheck disable=SC2053 # The class may be a pattern.
+    [[ "$file" != */${1//.//}.java ]] || ! grep -qE "$pattern" "$file" || say "$file"
   done
 }
 

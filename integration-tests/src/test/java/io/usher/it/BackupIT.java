@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,7 +77,6 @@ class BackupIT {
     }
 
     @Test
-    @Tag("release")
     void goesOnAloneFromTheLastBrokerAndKeepsTheOthersOut() throws IOException {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         List<Assignment> before = setUpAndAssign(cluster);
@@ -128,7 +126,6 @@ class BackupIT {
 
     /** Its log is of another site, beside which all that came after the backup would be given up. */
     @Test
-    @Tag("release")
     void letsNoBrokerBeginWithABackupWhileOthersOfItsSiteRun() throws IOException {
         Path backup = site.folder().resolve("monday.backup");
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -140,7 +139,6 @@ class MembershipIT {
     }
 
     @Test
-    @Tag("release")
     void anAdditionAndARemovalEndWellWhenThePrimaryIsKilledInTheMiddle() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         // Whom it asked first will be gone.
@@ -169,7 +167,6 @@ class MembershipIT {
     }
 
     @Test
-    @Tag("release")
     void aNewcomerWhoseAdditionAnElectionEndedWaitsAgain() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         List<ServerProcess> voters = cluster.brokers();

@@ -26,14 +26,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The site has no primary for a while, and its hosts run on with their users. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Stories
-@Tag("release")
 class OutageIT {
 
     private static final int HOSTS = 12;

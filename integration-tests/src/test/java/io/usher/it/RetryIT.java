@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -88,7 +87,6 @@ class RetryIT {
     }
 
     @Test
-    @Tag("release")
     void returnsTheSameAssignmentAfterASnapshotAndARestartOfAllBrokers() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3).with("snapshot.entries", "25"));
         CheckedRun run = site.record(cluster);
@@ -123,7 +121,6 @@ class RetryIT {
     }
 
     @Test
-    @Tag("release")
     void findsEverythingAgainWhenAllBrokersWereKilledAtOnce() {
         TestCluster cluster = site.start(TestCluster.aCluster().withBrokers(3));
         CheckedRun run = site.record(cluster);

@@ -19,14 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A full copy without a vote takes the place of a broker that is gone, while people work. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-@Tag("release")
 class StandbyIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

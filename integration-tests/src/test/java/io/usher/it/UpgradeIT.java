@@ -81,7 +81,6 @@ class UpgradeIT {
         });
     }
 
-    @Tag("release")
     @ParameterizedTest
     @MethodSource("io.usher.it.EarlierRelease#all")
     void rollsThreeBrokersForwardAndBackUnderLoadWithoutAFailedCall(EarlierRelease earlier) throws IOException {

@@ -9,10 +9,8 @@ import io.usher.core.model.power.Timetable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("background")
 class WeekForecastTest {
 
     private static final long WEEK = OfficeWeek.MINUTES;

@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dusher.seed=N} runs one history, {@code -Dusher.histories=N} and {@code -Dusher.steps=N} more or longer
  * ones.
  */
-@Tag("background")
 class RandomHistoryTest {
 
     private static final int HISTORIES = Integer.getInteger("usher.histories", 6);

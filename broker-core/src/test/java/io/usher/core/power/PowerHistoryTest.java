@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>{@code -Dusher.seed=N} runs one history, {@code -Dusher.histories=N} more.
  */
-@Tag("background")
 class PowerHistoryTest {
 
     private static final int HISTORIES =

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Brokers in JVMs with another locale, time zone, charset, hash seed or version come to the same digests. */
-@Tag("slow")
 class DigestAcrossJvmsTest {
 
     private static final List<String> SMALL =

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stretch of the log once more: the same with the same policy, and with another one what would have differed. */
@@ -24,7 +23,6 @@ class PolicyReplayTest {
     private static final PoolId DESKS = new PoolId("desks");
 
     @Test
-    @Tag("slow")
     void findsNoDifferenceWhereNothingElseIsSupposed() {
         for (long seed = 1; seed <= 12; seed++) {
             RecordedLog log = RecordedLog.of(seed, 600, 200);

@@ -32,11 +32,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bounds that take more objects than a transcript can hold: exactly as many fit, and not one more. */
-@Tag("slow")
 class LimitsTest {
 
     private final Stage stage = Stage.empty();

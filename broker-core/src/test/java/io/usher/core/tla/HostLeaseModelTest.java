@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * two run at a time.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("release")
 class HostLeaseModelTest {
 
     @TempDir

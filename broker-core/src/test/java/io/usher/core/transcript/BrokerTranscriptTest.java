@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The stories in {@code src/test/resources/transcripts}, each told as a whole. With {@code -Dusher.transcripts=rewrite}
  * the files are written anew instead of being compared: read the difference before it is committed.
  */
-@Tag("background")
 class BrokerTranscriptTest {
 
     private static final String REWRITE = "rewrite";

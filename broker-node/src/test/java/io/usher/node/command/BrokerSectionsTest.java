@@ -11,12 +11,10 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real broker says which sections of the site's configuration it does not follow. */
-@Tag("slow")
 class BrokerSectionsTest {
 
     @Test

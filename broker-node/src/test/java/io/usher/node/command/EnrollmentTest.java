@@ -55,12 +55,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines and people join a real broker with a token, and what is secret stays where it was made. */
-@Tag("slow")
 class EnrollmentTest {
 
     private static final ByteString SECRET = ByteString.copyFromUtf8("sixteen random bytes, or so");

@@ -31,12 +31,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a join token and a certificate are good for on a strict site. */
-@Tag("slow")
 class StrictEnrollmentTest {
 
     @TempDir

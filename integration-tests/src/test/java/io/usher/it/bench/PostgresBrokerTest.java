@@ -10,12 +10,10 @@ import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The peer of the benchmark that keeps its sessions in PostgreSQL. */
-@Tag("release")
 class PostgresBrokerTest {
 
     private static final long LIMIT_SECONDS = 30;

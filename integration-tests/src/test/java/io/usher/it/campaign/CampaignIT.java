@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,7 +46,6 @@ class CampaignIT {
     }
 
     @Test
-    @Tag("release")
     void findsAMissingFsync() {
         // Alone, since a broker that happened to keep its writes would repair the others.
         ClusterBuilder broker = Round.brokers().withBrokers(1).withJvmOptions(Plant.MISSING_FSYNC.jvmOption());
@@ -58,7 +56,6 @@ class CampaignIT {
     }
 
     @Test
-    @Tag("release")
     void findsAForgottenVote() {
         ClusterBuilder brokers = Round.brokers().withJvmOptions(Plant.FORGOTTEN_VOTE.jvmOption());
 

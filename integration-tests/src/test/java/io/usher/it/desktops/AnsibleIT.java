@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the example playbook with its inventory on five fresh Debian machines. */
 @Stories
 @Tag("desktops")
-@Tag("release")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class AnsibleIT {
     private static final Path EXAMPLE = InstalledMachines.SOURCE_TREE.resolve("broker-node/src/main/package/ansible");

@@ -36,7 +36,6 @@ class ApplicationStories {
     }
 
     @Test
-    @Tag("release")
     void reconnectingTabStartsNothing() throws IOException {
         lab.playApplicationStory("reconnects");
     }
@@ -62,7 +61,6 @@ class ApplicationStories {
     }
 
     @Test
-    @Tag("release")
     void sessionsOfOneUserNeverShareAnXServer() throws IOException {
         lab.playApplicationStory("severalSessions");
     }

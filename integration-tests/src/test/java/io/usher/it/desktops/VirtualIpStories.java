@@ -73,7 +73,6 @@ class VirtualIpStories {
     }
 
     @Test
-    @Tag("release")
     void theAddressLeavesAHungGatewayAndAKilledKeepalived() {
         machines.awaitHealthy();
         LabServer hung = machines.holder();
@@ -89,7 +88,6 @@ class VirtualIpStories {
     }
 
     @Test
-    @Tag("release")
     void anotherKeepalivedKeepsItsAddress() {
         LabServer holder = machines.holder();
         holder.type("""

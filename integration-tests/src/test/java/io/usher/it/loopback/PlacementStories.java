@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Stories
-@Tag("release")
 class PlacementStories {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The measurements of scale at a tiny size, all on one site. Each checks its own invariants. */
-@Tag("release")
 class ScaleIT {
 
     private static final Duration PERIOD = Duration.ofMillis(100);

@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker starts once with its clock a year ahead, in a site whose host has a clock that is an hour ahead. */
-@Tag("release")
 class ClockIT {
 
     private final Machine machine;

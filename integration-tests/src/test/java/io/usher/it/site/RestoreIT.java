@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import org.slf4j.LoggerFactory;
 
 /** The procedures of the manual's page on backup and recovery, on a site that the setup commands made. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tag("release")
 class RestoreIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -135,7 +134,6 @@ class SecurityIT {
 
     @Test
     @Order(990)
-    @Tag("release")
     void onlyAnAdministratorMovesAHost() throws Exception {
         new EnrollmentChecks(site).onlyAnAdministratorMovesAHost();
     }
@@ -176,7 +174,6 @@ class SecurityIT {
 
     @Test
     @Order(996)
-    @Tag("release")
     void aHostComesBackAfterRevocation() throws Exception {
         new RejoinChecks(site).aHostComesBackAfterRevocation();
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param root the folder with the root pom
  * @param files paths relative to the root, in order
  */
-record SourceTree(Path root, List<Path> files) {
+public record SourceTree(Path root, List<Path> files) {
     private static final Set<String> NOT_OURS = Set.of(".git", ".idea", ".usher", "node_modules", "target");
     private static final Set<String> TEXT_ENDINGS =
             Set.of("java", "json", "md", "properties", "proto", "sh", "tla", "cfg", "txt", "xml", "yaml", "yml");
@@ -26,7 +26,7 @@ record SourceTree(Path root, List<Path> files) {
     private static final Set<String> GENERATED = Set.of("package-lock.json", "LICENSE");
 
     /** Reads which files there are. */
-    static SourceTree below(Path root) throws IOException {
+    public static SourceTree below(Path root) throws IOException {
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override

@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +72,6 @@ class AgentLaunchTest {
     }
 
     @Test
-    @Tag("slow")
     void registersAgainWhenTheHelperStopsWorking() throws IOException {
         ConnectRequest.Register first =
                 fixture.current().heard(MessageCase.REGISTER).get(0).getRegister();

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +77,6 @@ class AgentOrdersTest {
     }
 
     @Test
-    @Tag("slow")
     void doesNotSayThatItCarriedOutWhatFailedAndDoesNotHurryToTryAgain() {
         fixture.endsFail.set(true);
         fixture.order(ConnectResponse.Order.Kind.KIND_LOG_OFF, fixture.sessions.arrive(new UserName("alice")));
@@ -190,7 +188,6 @@ class AgentOrdersTest {
     /** The brokers may have heard of the arrival in an inventory, or not yet. */
     @ParameterizedTest
     @ValueSource(strings = {"", "arriving-s-50-0"})
-    @Tag("slow")
     void endsTheSessionOfAUserWhoIsStillArrivingWhenTheDesktopIsUp(String key) {
         fixture.awaitLease();
         fixture.answerRedemptions(FakeBroker.entryFor("alice"));

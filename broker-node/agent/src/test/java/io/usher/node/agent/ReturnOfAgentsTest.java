@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +21,6 @@ class ReturnOfAgentsTest {
 
     /** Brokers give them a minute. */
     @Test
-    @Tag("slow")
     void agentsThatWereServedAreBackWithinSecondsHoweverLongItTook() {
         for (Duration outage : new Duration[] {
             Duration.ofSeconds(20), Duration.ofSeconds(45), Duration.ofMinutes(2), Duration.ofHours(1)

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One machine connects again and again and says nothing, and others come from the same address. */
@@ -77,7 +76,6 @@ class UnauthenticatedConnectionsTest {
     }
 
     @Test
-    @Tag("slow")
     void theOldestSilentOnesMakeRoomAndThoseThatWereLetInStay() throws IOException {
         List<ManagedChannel> known = new ArrayList<>();
         for (int n = 0; n < 3 * MAX; n++) {

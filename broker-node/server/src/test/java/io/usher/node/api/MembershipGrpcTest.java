@@ -33,7 +33,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adding and removing brokers as b1, the primary of b1, b2 and b3, serves it. */
@@ -111,7 +110,6 @@ class MembershipGrpcTest {
     }
 
     @Test
-    @Tag("slow")
     void saysWhoWaitsWhenSomebodyElseIsAskedFor() {
         hearOf(B4);
 
@@ -125,7 +123,6 @@ class MembershipGrpcTest {
     }
 
     @Test
-    @Tag("slow")
     void saysThatNobodyWaits() {
         Errors error = Errors.of(() -> api.brokers()
                 .withDeadlineAfter(10, TimeUnit.SECONDS)
@@ -246,7 +243,6 @@ class MembershipGrpcTest {
     }
 
     @Test
-    @Tag("slow")
     void handsTheLeadOverBeforeThePrimaryIsRemoved() {
         // Later than the broker's own limit: what it says must not race against the client's patience.
         Errors error = Errors.of(() -> api.brokers()

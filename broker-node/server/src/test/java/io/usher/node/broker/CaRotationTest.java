@@ -28,12 +28,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A site whose certificates are older than its records of keys, as after an upgrade, rotates its CA. */
-@Tag("slow")
 class CaRotationTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

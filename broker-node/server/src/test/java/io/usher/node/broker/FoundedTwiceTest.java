@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Two brokers that were each told to found the site alone serve side by side: neither can know of the other. They must
  * not go on when one of them is told of the other.
  */
-@Tag("slow")
 class FoundedTwiceTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -25,12 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that joined with a token is added by itself, and gets the keys of the site's authority. */
-@Tag("slow")
 class InvitedBrokerTest {
 
     private static final ByteString SECRET = ByteString.copyFromUtf8("sixteen random bytes, or so");

@@ -24,12 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand users want the last one at the same time, of a real broker over gRPC: exactly one gets it. */
-@Tag("slow")
 class LastSeatTest {
 
     private static final int USERS = 1_000;

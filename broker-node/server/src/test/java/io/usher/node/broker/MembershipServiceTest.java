@@ -11,12 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a site tells brokers that it does not know, by a real primary on the port between brokers. */
-@Tag("slow")
 class MembershipServiceTest {
 
     private static final AskToJoinRequest OTHER_SITE = AskToJoinRequest.newBuilder()

@@ -20,7 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dusher.sites=N} founds more sites by chance, {@code -Dusher.seed=N} one again.
  */
-@Tag("slow")
 class OneSiteTest {
 
     private static final int SITES = Integer.getInteger("usher.sites", 1);

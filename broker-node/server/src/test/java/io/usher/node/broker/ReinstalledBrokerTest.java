@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine is reinstalled at the address of a lost broker, and joins under a new id. */
-@Tag("slow")
 class ReinstalledBrokerTest {
 
     @TempDir

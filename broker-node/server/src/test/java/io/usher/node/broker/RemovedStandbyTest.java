@@ -18,12 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody tells a standby that was removed: it has to ask. */
-@Tag("slow")
 class RemovedStandbyTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

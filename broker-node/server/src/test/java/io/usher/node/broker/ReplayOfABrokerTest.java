@@ -20,12 +20,10 @@ import io.usher.proto.v1.SessionServiceGrpc;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log of a real broker once more: the same state, and what another policy would have decided. */
-@Tag("slow")
 class ReplayOfABrokerTest {
 
     private static final int USERS = 12;

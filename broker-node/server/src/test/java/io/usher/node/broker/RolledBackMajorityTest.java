@@ -22,12 +22,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three brokers return to snapshots of their disks and go on in the same term. Raft cannot notice that. */
-@Tag("slow")
 class RolledBackMajorityTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A firewall drops what comes to the peer port of the primary, while Raft and its own calls go on working. */
-@Tag("slow")
 class UnreachablePrimaryTest {
 
     @TempDir

@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,8 +22,6 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dusher.foundings=N} runs more, {@code -Dusher.seed=N} one again.
  */
-@Tag("slow")
-@Tag("background")
 class RandomFoundingTest {
 
     private static final int FOUNDINGS = Integer.getInteger("usher.foundings", 5_000);

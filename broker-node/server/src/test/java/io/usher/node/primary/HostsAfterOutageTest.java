@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A site of 10,000 hosts is without a primary for a while; some hosts died with it. */
@@ -59,7 +58,6 @@ class HostsAfterOutageTest {
     }
 
     @Test
-    @Tag("slow")
     void losesNoHostWhileBrokersAreTooBusyToTakeThemAllBackSooner() {
         look(Duration.ofSeconds(20), false);
         monitor = newTerm();

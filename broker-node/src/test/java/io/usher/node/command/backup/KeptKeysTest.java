@@ -55,7 +55,8 @@ class KeptKeysTest {
         MachineFolders folders = restore(kept, "scheduled.backup");
 
         assertThat(kept.file("scheduled-digest.txt"))
-                .hasContent(OfflineBackups.inspect(kept.file("scheduled.backup")).digest());
+                .hasContent(
+                        OfflineBackups.inspect(kept.file("scheduled.backup")).digest());
         assertHasTheSavedKeys(kept, folders, "scheduled.sha256");
         KeptSecrets.assertConfigOpens(restoredState(folders), folders.storage(), kept.file("scheduled-secrets"));
     }

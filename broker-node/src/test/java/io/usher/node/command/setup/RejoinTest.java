@@ -23,12 +23,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts without systemd join a strict site again, and leave it. Each join stops where a service has to start. */
-@Tag("slow")
 class RejoinTest {
     private static final String XRDP = "[Globals]\nport=3389\n";
 

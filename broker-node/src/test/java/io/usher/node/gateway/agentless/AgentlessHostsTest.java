@@ -50,14 +50,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real broker, real gateways, and an RDP server that knows of neither. */
 @Timeout(120)
-@Tag("slow")
 class AgentlessHostsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -36,7 +36,6 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +75,6 @@ class DesktopSocketTest {
     }
 
     @Test
-    @Tag("slow")
     void theHostGetsTheTypedPasswordAndASignOutEndsTheDesktop() throws Exception {
         TabClient tab = launch();
         try (SSLSocket host = secured(door(CONFIRM))) {
@@ -277,7 +275,6 @@ class DesktopSocketTest {
     }
 
     @Test
-    @Tag("slow")
     void aBrowserThatDoesNotReadHoldsTheHostUpAndLosesNothing() throws Exception {
         AtomicLong all = new AtomicLong(96 << 20);
         TabClient tab = launch();

@@ -16,12 +16,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a service comes to run, and what an administrator learns when it does not. */
-@Tag("slow")
 class StartServiceTest {
     private static final String UNIT = "usher-agent.service";
 

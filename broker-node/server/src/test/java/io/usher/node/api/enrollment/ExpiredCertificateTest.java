@@ -62,12 +62,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines that were switched off until their certificates had expired ask for new ones. */
-@Tag("slow")
 class ExpiredCertificateTest {
     private static final HostId H1 = new HostId("h1");
 

@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A released feature level is frozen. Brokers of that release and of this build share a log at that level, so every new
  * command, field or decision needs a higher one. If a test here fails, never write its fixture again.
  */
-@Tag("background")
 class FrozenLevelTest {
 
     /** Oldest first. */

@@ -13,12 +13,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secondary that is down costs an idle primary next to nothing. */
-@Tag("slow")
 class AbsentSecondaryTest {
 
     private static final Duration WATCHED = Duration.ofSeconds(2);

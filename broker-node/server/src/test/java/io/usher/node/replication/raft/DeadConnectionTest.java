@@ -8,12 +8,10 @@ import io.usher.node.replication.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Heartbeats and log entries have a connection each, and one of the two can die alone. */
-@Tag("slow")
 class DeadConnectionTest {
 
     private static final int BYTES_PER_SECOND = 100_000_000;

@@ -8,13 +8,11 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.node.replication.Peer;
 import java.nio.file.Path;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker is added whose vote counts from the first moment on, and cannot be reached at that moment. */
-@Tag("slow")
 class GrowthTest {
 
     @ParameterizedTest(name = "{0} brokers, of which {1} is down, and a newcomer that hears of {2} changes")

@@ -18,12 +18,10 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a start makes of a log that Ratis wrote and something damaged. */
-@Tag("slow")
 class LogDamageTest {
 
     private static final BrokerId ONLY = new BrokerId("b1");

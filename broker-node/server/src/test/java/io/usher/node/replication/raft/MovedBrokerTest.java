@@ -10,12 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who belongs to a group is in its log, each with the address that it had when it came. */
-@Tag("slow")
 class MovedBrokerTest {
 
     @Test

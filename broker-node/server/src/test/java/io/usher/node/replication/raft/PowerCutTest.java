@@ -12,14 +12,11 @@ import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker on a loop device. A copy of the device's image has only what was synced, like a disk after a power cut. */
-@Tag("slow")
-@Tag("release")
 class PowerCutTest {
     private static final BrokerId BROKER = new BrokerId("b1");
     private static final long TERM = 1_000;

@@ -14,12 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secondary learns that the last change is committed without waiting for a heartbeat. */
-@Tag("slow")
 class PromptSecondaryTest {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);

@@ -29,12 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One broker of three goes on alone. */
-@Tag("slow")
 class RecoveredGroupTest {
 
     @TempDir

@@ -22,12 +22,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups that begin with the state of another one. */
-@Tag("slow")
 class RestoredGroupTest {
 
     @TempDir

@@ -22,12 +22,10 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A standby far away gets log that takes longer than brokers usually wait for an answer. */
-@Tag("slow")
 class SlowLineTest {
 
     /** Ratis runs what is put here before it sends a request to another broker. */

@@ -33,12 +33,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots every twenty entries, and segments so small that the log is purged. */
-@Tag("slow")
 class SnapshotGroupTest {
 
     private static final SnapshotSettings OFTEN = new SnapshotSettings(20, 1 << 20, Duration.ofDays(1), 3);

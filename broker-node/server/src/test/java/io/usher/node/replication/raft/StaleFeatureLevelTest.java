@@ -26,12 +26,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that has just restarted may not have applied the entry that raised the feature level. */
-@Tag("slow")
 class StaleFeatureLevelTest {
 
     private static final Command LEVEL_THREE = new SignOutUser(new UserName("vera"));

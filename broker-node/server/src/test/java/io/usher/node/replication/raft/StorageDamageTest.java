@@ -28,7 +28,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
  * and of none before the durable mark, or a refusal that says what to do. Never anything else.
  * {@code -Dusher.test.damages} for more damages than usual, {@code -Dusher.test.seed} to repeat a run.
  */
-@Tag("slow")
 class StorageDamageTest {
 
     private static final int DAMAGES = Integer.getInteger("usher.test.damages", 150);

@@ -44,12 +44,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Raft and the peer service with certificates, over real connections. */
-@Tag("slow")
 class TlsGroupTest {
 
     private static final SiteId SITE = new SiteId("test");

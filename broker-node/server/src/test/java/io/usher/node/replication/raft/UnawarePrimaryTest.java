@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another broker leads, and the old primary has yet to hear of it. */
-@Tag("slow")
 class UnawarePrimaryTest {
 
     /** Now and then the old one gives up before it is asked. */

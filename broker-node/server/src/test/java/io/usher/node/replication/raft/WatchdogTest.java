@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +49,6 @@ class WatchdogTest {
 
     /** As after an error of the thread that applies the log. */
     @Test
-    @Tag("slow")
     void endsABrokerWhoseRatisClosedWithoutAWord(@TempDir Path folder) throws IOException {
         try (TestSite site = new TestSite(folder, 1, TestSite.RARE_SNAPSHOTS)) {
             BrokerId only = site.awaitPrimary();

@@ -1,0 +1,48 @@
+# shellcheck shell=bash
+# The rows of the budget table that start with "step:", other than the builds. To be sourced after phases.sh.
+
+: "${budget:?}" "${excludes:?}" "${log:?}"
+
+run_step() {
+  case "$1" in
+    broker-archive) archive_broker_classes ;;
+    native-sockets) maven --threads 2 surefire:test@native-sockets ;;
+    newer-jdk) on_newer_jdk test.newer.jvm surefire:test@newer-jdk ;;
+    newer-jdk-all) on_newer_jdk test.jvm surefire:test -Dsurefire.reportNameSuffix=newer-jdk ;;
+    debian-12:*) on_debian_12 "${1#*:}" ;;
+    *) cannot "$budget names the step $1, which scripts/test does not know" ;;
+  esac
+}
+
+# Makes later test brokers start faster. Commands and installed packages keep the archive that users have.
+archive_broker_classes() {
+  local archive="$PWD/integration-tests/target/broker.jsa"
+  maven_options+=("-Dusher.archive=$archive")
+  integration-tests/src/test/archive-test-classes "$PWD/broker-node/target/usher" \
+    "$PWD/integration-tests/target/tools/lib/usher-tools.jar" "$PWD/broker-node/target/broker.classlist" "$archive"
+}
+
+# Usage: on_newer_jdk PROPERTY MAVEN-ARGUMENT...
+on_newer_jdk() {
+  if [[ -n "$(newer_java)" ]]; then
+    maven --threads 2 "-D$1=$(newer_java)" "${@:2}"
+  else
+    skip "unit tests on a newer JDK" "there is none in /usr/lib/jvm"
+  fi
+}
+
+# Repeats the stories of the installed site that are in some groups. Usage: on_debian_12 GROUP[,GROUP...]
+on_debian_12() {
+  if can_run_desktops; then
+    names_in "${1//,/ }" | grep -wFf <(installed_site_classes) | other_tests >"$excludes.debian-12"
+    scripts/lab-root bookworm >>"$log" &&
+      integration_tests desktops "-Dfailsafe.excludesFile=$excludes.debian-12" -Dusher.lab.debian=bookworm \
+        "-Dsurefire.reportNameSuffix=debian-12-${1%%,*}"
+  else
+    skip "the installed site on Debian 12" "real desktops need root and permission to create namespaces"
+  fi
+}
+
+installed_site_classes() {
+  grep -oE '\w+Stories' integration-tests/src/test/java/io/usher/it/desktops/FirstDesktopIT.java
+}
