@@ -74,9 +74,10 @@ record Budget(List<Row> rows, List<Story> stories) {
         int total = 0;
         for (var phase : phases.entrySet()) {
             int sum = phase.getValue().values().stream().reduce(0, Integer::sum);
-            total += Math.max(
-                    sum / phase.getKey().processes,
-                    Collections.max(phase.getValue().values()));
+            int longest = Collections.max(phase.getValue().values());
+            int average = sum / phase.getKey().processes;
+            // Unit tests overlap with the build, whose row has the rest of that phase.
+            total += phase.getKey() == Phase.UNIT_TESTS ? average : Math.max(average, longest);
         }
         return total;
     }
