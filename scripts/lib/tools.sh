@@ -10,7 +10,8 @@ needs_build() {
   for jar in "$root"/integration-tests/target/usher-integration-tests-*.jar; do
     [[ ! "$jar" -nt "$built" ]] || built="$jar"
   done
-  [[ -e "$tools_jar" && -x "$root/broker-node/target/usher/bin/usher" && -e "$built" ]] || return 0
+  # The quick tests build everything but the class list and its archive.
+  [[ -e "$tools_jar" && -e "$root/broker-node/target/usher/lib/usher.classlist" && -e "$built" ]] || return 0
   [[ -n "$(find "$root/pom.xml" "$root"/{proto,broker-core,broker-node,integration-tests} \
     -name target -prune -o -name node_modules -prune -o -path '*/src/test' -prune \
     -o -type f -newer "$built" -print -quit)" ]]
