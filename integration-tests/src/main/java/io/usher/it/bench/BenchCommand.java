@@ -1,14 +1,19 @@
 package io.usher.it.bench;
 
+import com.google.common.primitives.Booleans;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,8 +74,14 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Only measures memory and CPU time of an idle site. Default: ${FALLBACK-VALUE} minutes.")
     private Optional<Integer> idle = Optional.empty();
 
+    @Option(names = "--cold", description = "Measures new brokers: their start, and their first logon storm.")
+    private boolean cold;
+
     @Option(names = "--heap", description = "A fixed heap for each broker. Default: that of 'usher server'.")
     private Optional<String> heap = Optional.empty();
+
+    @Option(names = "--jvm", paramLabel = "OPTION", description = "JVM option for the brokers, such as --jvm=-Xmx2g.")
+    private List<String> jvm = List.of();
 
     @Option(names = "--out", required = true, description = "Folder for the results and the brokers' data.")
     private Path out = Path.of("");
@@ -86,8 +97,8 @@ public final class BenchCommand implements Callable<Integer> {
         idle.ifPresent(minutes -> requirePositive("--idle", minutes));
         rounds.ifPresent(count -> requirePositive("--rounds", count));
         warmUp.ifPresent(seconds -> requirePositive("--warm-up", seconds));
-        if (steady.isPresent() && idle.isPresent()) {
-            throw new ParameterException(spec.commandLine(), "expected --steady or --idle, found both");
+        if (Booleans.countTrue(steady.isPresent(), idle.isPresent(), cold) > 1) {
+            throw new ParameterException(spec.commandLine(), "expected only one of --steady, --idle and --cold");
         }
         Path folder = Files.createDirectories(out).toAbsolutePath();
         if (idle.isPresent()) {
@@ -96,6 +107,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
         if (steady.isPresent()) {
             return holdOn(Duration.ofMinutes(steady.get()), folder);
+        }
+        if (cold) {
+            return measureCold(folder);
         }
         BenchPlan defaults = quick ? BenchPlan.QUICK : BenchPlan.FULL;
         BenchPlan plan = new BenchPlan(
@@ -115,6 +129,10 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
+    private List<String> jvmOptions() {
+        return Stream.concat(UsherSite.fixedHeap(heap).stream(), jvm.stream()).toList();
+    }
+
     private Installation installation(Path home) {
         try {
             return new Installation(
@@ -124,8 +142,27 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
+    private int measureCold(Path folder) throws IOException, InterruptedException {
+        Map<String, Function<Path, ReplicatedServers>> systems = new LinkedHashMap<>();
+        systems.put("Usher", in -> UsherSite.start(TestCluster.aCluster(), in, jvmOptions()));
+        beside.map(this::installation)
+                .ifPresent(home -> systems.put(
+                        "beside", in -> UsherSite.start(TestCluster.aCluster().from(home), in, jvmOptions())));
+        if (!withoutEtcd && EtcdCluster.isInstalled()) {
+            systems.put(ColdReport.ETCD, in -> EtcdCluster.start(in, false));
+        }
+        ColdBench.Plan plan = quick ? ColdBench.Plan.QUICK : ColdBench.Plan.FULL;
+        String table = new ColdBench(systems, plan, folder, BenchCommand::say)
+                .run(rounds.orElse(plan.rounds()))
+                .table();
+        Files.writeString(folder.resolve("cold.txt"), table);
+        System.out.println();
+        System.out.print(table);
+        return 0;
+    }
+
     private int holdOn(Duration time, Path folder) throws InterruptedException {
-        try (UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), heap)) {
+        try (UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), jvmOptions())) {
             SteadyLoad.Result result = new SteadyLoad(site, BenchCommand::say).run(time);
             System.out.print(result.text());
             return result.isWithoutFault() ? 0 : 1;
@@ -140,9 +177,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     private BenchReport measure(BenchPlan plan, Path folder) throws IOException, InterruptedException {
         Optional<UsherSite> other = beside.map(this::installation)
-                .map(home -> UsherSite.start(TestCluster.aCluster().from(home), folder.resolve("beside"), heap));
+                .map(home ->
+                        UsherSite.start(TestCluster.aCluster().from(home), folder.resolve("beside"), jvmOptions()));
         try (Peers peers = Peers.start(folder, !withoutEtcd, !withoutPostgres, other, BenchCommand::say);
-                UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), heap)) {
+                UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), jvmOptions())) {
             List<BenchRow> rows = BenchRow.all(site, peers);
             double compiling = new WarmUp(rows, BenchCommand::say).run(plan.warmUp());
             BenchReport.Machine machine = BenchReport.Machine.thisOne(peers.versions(), compiling);

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Three etcd processes on loopback with their own real disks and default settings, for comparison. */
-public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
+public final class EtcdCluster implements ReplicatedServers {
 
     private static final int SIZE = 3;
     private static final int VALUE_BYTES = 100;
@@ -42,6 +42,8 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
     private final PeerProxies proxies = new PeerProxies(() -> Maps.transformValues(members, OsProcess::pid));
     private final AtomicLong keys = new AtomicLong();
 
+    private final Startup startup;
+
     private record Ports(int client, int peer, int advertisedPeer) {
 
         String address() {
@@ -49,8 +51,17 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
         }
     }
 
-    private EtcdCluster(Path folder) {
+    private EtcdCluster(Path folder, boolean isRelayed) {
         this.folder = folder;
+        for (int i = 0; i < SIZE; i++) {
+            int client = FreePorts.next(2);
+            int peer = client + 1;
+            ports.put("e" + i, new Ports(client, peer, isRelayed ? proxies.add("e" + i, peer) : peer));
+        }
+        long started = System.nanoTime();
+        ports.keySet().forEach(this::startMember);
+        awaitLeader(any -> true);
+        this.startup = Startup.since(started, pids());
     }
 
     /** Whether this machine has an etcd. */
@@ -75,17 +86,25 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
         }
     }
 
-    /** Starts the members. Relayed ones talk through proxies, which {@link #setLinksOf} needs. */
+    /** Starts the members and waits for a leader. Relayed ones talk through proxies, as {@link #setLinksOf} needs. */
     public static EtcdCluster start(Path folder, boolean isRelayed) {
         createFolder(folder);
-        EtcdCluster cluster = new EtcdCluster(folder);
-        for (int i = 0; i < SIZE; i++) {
-            int client = FreePorts.next(2);
-            int peer = client + 1;
-            cluster.ports.put("e" + i, new Ports(client, peer, isRelayed ? cluster.proxies.add("e" + i, peer) : peer));
-        }
-        cluster.ports.keySet().forEach(cluster::startMember);
-        return cluster;
+        return new EtcdCluster(folder, isRelayed);
+    }
+
+    @Override
+    public Startup startup() {
+        return startup;
+    }
+
+    @Override
+    public String primary() {
+        return portsOf(awaitLeader(any -> true)).address();
+    }
+
+    @Override
+    public void killPrimary() {
+        process(awaitLeader(any -> true)).kill();
     }
 
     /** Starts a member, with its data if it has run before. */
@@ -139,8 +158,7 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
 
     /** Returns a target for puts of new keys. */
     Target puts(int inFlight) {
-        return new GrpcTarget<>(
-                portsOf(awaitLeader(any -> true)).address(), inFlight, EtcdMessages.put(), this::nextPut);
+        return new GrpcTarget<>(primary(), inFlight, EtcdMessages.put(), this::nextPut);
     }
 
     private byte[] nextPut() {
@@ -171,7 +189,10 @@ public final class EtcdCluster implements Servers, ProbeTarget, AutoCloseable {
 
     @Override
     public List<Long> pids() {
-        return members.values().stream().map(OsProcess::pid).toList();
+        return members.values().stream()
+                .filter(OsProcess::isAlive)
+                .map(OsProcess::pid)
+                .toList();
     }
 
     private boolean leads(String member) {

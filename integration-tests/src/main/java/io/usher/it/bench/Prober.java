@@ -60,26 +60,50 @@ public final class Prober implements AutoCloseable {
         this.brokers = site.addresses().stream()
                 .map(address -> NettyChannelBuilder.forTarget(address)
                         .usePlaintext()
+                        .directExecutor()
                         .disableRetry()
                         .build())
                 .map(ManagedChannel.class::cast)
                 .toList();
     }
 
+    /** Sends the next probes to this member first. */
+    void prefer(String address) {
+        preferred.set(site.addresses().indexOf(address));
+    }
+
     /** Starts one more probe. */
     public void probe() {
+        probe(() -> {});
+    }
+
+    /** Starts so many probes at once, and another one for each answer, until all have been started. */
+    public void keepOpen(int atOnce, int all) {
+        AtomicInteger left = new AtomicInteger(all);
+        for (int i = 0; i < atOnce; i++) {
+            probeNext(left);
+        }
+    }
+
+    private void probeNext(AtomicInteger left) {
+        if (!closed && left.getAndDecrement() > 0) {
+            probe(() -> probeNext(left));
+        }
+    }
+
+    private void probe(Runnable answered) {
         open.register();
         if (first == First.IN_TURN) {
             preferred.updateAndGet(this::next);
         }
-        ask(preferred.get(), site.nextWrite(), System.nanoTime() + limit.toNanos());
+        ask(preferred.get(), site.nextWrite(), System.nanoTime() + limit.toNanos(), answered);
     }
 
     private int next(int broker) {
         return (broker + 1) % brokers.size();
     }
 
-    private <Q, A> void ask(int broker, ProbeTarget.Write<Q, A> write, long end) {
+    private <Q, A> void ask(int broker, ProbeTarget.Write<Q, A> write, long end, Runnable answered) {
         long timeout = Math.min(TIMEOUT.toNanos(), end - System.nanoTime());
         if (timeout <= 0) {
             lost.incrementAndGet();
@@ -92,6 +116,7 @@ public final class Prober implements AutoCloseable {
                     @Override
                     public void onNext(A answer) {
                         answers.add(System.nanoTime());
+                        answered.run();
                     }
 
                     @Override
@@ -104,7 +129,9 @@ public final class Prober implements AutoCloseable {
                         preferred.compareAndSet(broker, next(broker));
                         int other = first == First.IN_TURN ? next(broker) : preferred.get();
                         var unused = clock.schedule(
-                                () -> ask(other, write, end), BEFORE_ASKING_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
+                                () -> ask(other, write, end, answered),
+                                BEFORE_ASKING_AGAIN.toNanos(),
+                                TimeUnit.NANOSECONDS);
                     }
 
                     @Override

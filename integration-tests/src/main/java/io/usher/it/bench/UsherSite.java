@@ -41,7 +41,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * assignment is a new session of a new user. No user arrives, so the lease of a session runs out after a while and the
  * number of sessions stays bounded; a round of measurements begins when none is left.
  */
-public final class UsherSite implements Servers, ProbeTarget, AutoCloseable {
+public final class UsherSite implements ReplicatedServers {
 
     private static final int HOSTS = 16;
     private static final int SEATS = 100_000;
@@ -63,11 +63,14 @@ public final class UsherSite implements Servers, ProbeTarget, AutoCloseable {
     private final SimulatedHosts hosts;
     private final AtomicLong users = new AtomicLong();
 
-    private UsherSite(TestCluster cluster) {
+    private final Startup startup;
+
+    private UsherSite(TestCluster cluster, long started) {
         this.cluster = cluster;
         this.endpoints = cluster.endpoints();
         this.client = cluster.client();
         cluster.awaitPrimary();
+        this.startup = Startup.since(started, pids());
         Farm.setLeases(client, HOST_LEASE, LOST_AFTER);
         Farm.setUp(
                 client,
@@ -99,12 +102,27 @@ public final class UsherSite implements Servers, ProbeTarget, AutoCloseable {
     /**
      * Starts three brokers of that kind with the options of {@code usher server}, and their hosts.
      *
-     * @param heap a fixed size such as 2g; empty leaves it to those options
+     * @param jvmOptions override those options
      */
-    public static UsherSite start(ClusterBuilder kind, Path folder, Optional<String> heap) {
-        kind.withBrokers(3).asInProduction();
-        heap.ifPresent(size -> kind.withJvmOptions("-Xmx" + size, "-Xms" + size));
-        return new UsherSite(kind.startIn(folder));
+    public static UsherSite start(ClusterBuilder kind, Path folder, List<String> jvmOptions) {
+        kind.withBrokers(3).asInProduction().withJvmOptions(jvmOptions.toArray(String[]::new));
+        long started = System.nanoTime();
+        return new UsherSite(kind.startIn(folder), started);
+    }
+
+    /** Returns the JVM options for a fixed heap, such as 2g; none if there is no size. */
+    public static List<String> fixedHeap(Optional<String> size) {
+        return size.map(fixed -> List.of("-Xmx" + fixed, "-Xms" + fixed)).orElse(List.of());
+    }
+
+    @Override
+    public Startup startup() {
+        return startup;
+    }
+
+    @Override
+    public void killPrimary() {
+        cluster.killPrimary();
     }
 
     /** The brokers. */
@@ -147,8 +165,8 @@ public final class UsherSite implements Servers, ProbeTarget, AutoCloseable {
                 .toList();
     }
 
-    /** Returns the address of the current primary. */
-    String primary() {
+    @Override
+    public String primary() {
         return cluster.awaitPrimary().endpoint().address();
     }
 

@@ -143,6 +143,9 @@ public final class UsherClient implements CallingClient, AutoCloseable {
             return Optional.of(once(broker, method, request, limit.toNanos()));
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
+            // The pauses between gRPC's attempts to connect would grow, and a broker would seem to start that much
+            // later.
+            channel(broker).resetConnectBackoff();
             // gRPC reports UNKNOWN for a call that it writes to a connection in the moment that this closes.
             if (code == Status.Code.UNAVAILABLE
                     || code == Status.Code.DEADLINE_EXCEEDED

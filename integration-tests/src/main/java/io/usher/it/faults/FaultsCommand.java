@@ -169,8 +169,8 @@ public final class FaultsCommand implements Callable<Integer> {
                                 ", ", wanted.stream().map(FaultKind::title).toList()));
                 continue;
             }
-            try (UsherSite site =
-                    UsherSite.start(kind.with(TestCluster.aCluster()), folder.resolve(kind.name()), heap)) {
+            try (UsherSite site = UsherSite.start(
+                    kind.with(TestCluster.aCluster()), folder.resolve(kind.name()), UsherSite.fixedHeap(heap))) {
                 for (FaultKind fault : wanted) {
                     results.put(fault, new Trials(site, load, System.out::println).run(fault, fault.on(site), trials));
                 }
