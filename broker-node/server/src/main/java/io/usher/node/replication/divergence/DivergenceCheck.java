@@ -109,7 +109,8 @@ public final class DivergenceCheck {
             return;
         }
         ticksWithoutPrimary = 0;
-        if (!isBusy && applied >= 0 && nanoTime.getAsLong() - dueAt >= 0) {
+        // The others have no digest of a past revision, and this broker's own would slow its catching up down.
+        if (!isBusy && applied >= 0 && nanoTime.getAsLong() - dueAt >= 0 && !own.isCatchingUp()) {
             isBusy = true;
             compare(applied, revision, TIME, () -> {}).thenAccept(this::schedule);
         }

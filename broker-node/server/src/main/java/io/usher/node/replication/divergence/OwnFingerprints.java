@@ -10,6 +10,9 @@ public interface OwnFingerprints {
     /** Index of the last entry applied, -1 before the first. */
     long applied();
 
+    /** Whether this broker has many committed entries left to apply. */
+    boolean isCatchingUp();
+
     /** Waits a few seconds for a revision that lies ahead. */
     CompletionStage<Fingerprint> fingerprint(long revision);
 

@@ -29,6 +29,9 @@ final class Digests implements OwnFingerprints {
     /** More than are applied while a question waits. Each awaited revision takes memory until it is reached. */
     private static final long MAX_AHEAD = 20_000;
 
+    /** More than a broker that keeps up is behind under load. */
+    private static final long MAX_BEHIND = 100;
+
     private final Replica replica;
     private final Snapshots snapshots;
     private final Supplier<Optional<RaftServer.Division>> division;
@@ -66,6 +69,18 @@ final class Digests implements OwnFingerprints {
     @Override
     public long applied() {
         return replica.appliedIndex();
+    }
+
+    @Override
+    public boolean isCatchingUp() {
+        return division.get()
+                .filter(open -> open.getRaftLog().getLastCommittedIndex() - applied() > MAX_BEHIND)
+                .isPresent();
+    }
+
+    /** An estimate before the first digest, which takes about twice as long as reading the snapshot did. */
+    Duration expectedCost() {
+        return snapshots.loadTime().multipliedBy(2);
     }
 
     @Override

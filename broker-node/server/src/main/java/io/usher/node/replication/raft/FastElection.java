@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +35,7 @@ final class FastElection {
 
     private final BrokerId self;
     private final Electorate electorate;
-    private final Duration timeout;
-    private final Duration longTimeout;
+    private final Supplier<Duration> timeout;
     private final Consumer<Runnable> background;
     private final LongSupplier nanoTime;
     private long nextTick;
@@ -51,13 +51,12 @@ final class FastElection {
     FastElection(
             BrokerId self,
             Electorate electorate,
-            Duration timeout,
+            Supplier<Duration> timeout,
             Consumer<Runnable> background,
             LongSupplier nanoTime) {
         this.self = self;
         this.electorate = electorate;
         this.timeout = timeout;
-        this.longTimeout = longTimeout(timeout);
         this.background = background;
         this.nanoTime = nanoTime;
         this.trustedFrom = nanoTime.getAsLong();
@@ -105,7 +104,7 @@ final class FastElection {
     Duration tick() {
         long now = nanoTime.getAsLong();
         if (now - nextTick > STOPPED.minus(TICK).toNanos()) {
-            trustedFrom = now + timeout.toNanos();
+            trustedFrom = now + timeout.get().toNanos();
         }
         if (now - trustedFrom >= 0) {
             attempt(this::standIfSilent);
@@ -122,7 +121,7 @@ final class FastElection {
      */
     private Duration pause() {
         try {
-            Duration rest = timeout.minus(STOPPED).minus(electorate.silence());
+            Duration rest = timeout.get().minus(STOPPED).minus(electorate.silence());
             return rest.compareTo(TICK) > 0 ? rest : TICK;
         } catch (IOException | RuntimeException e) {
             LOG.debug("cannot tell for how long the primary has been silent", e);
@@ -137,10 +136,10 @@ final class FastElection {
         }
         BrokerId primary = followed.get();
         Duration silence = electorate.silence();
-        if (silence.compareTo(timeout) < 0 || !follows(primary)) {
+        if (silence.compareTo(timeout.get()) < 0 || !follows(primary)) {
             return;
         }
-        boolean isItsTurn = silence.compareTo(longTimeout) >= 0 || isFirst(primary);
+        boolean isItsTurn = silence.compareTo(longTimeout(timeout.get())) >= 0 || isFirst(primary);
         if (isItsTurn) {
             standIfGranted(primary, electorate.voters());
         }

@@ -14,16 +14,18 @@ import io.usher.node.replication.client.LinearizableReads;
 import io.usher.node.replication.divergence.DivergenceCheck;
 import io.usher.node.replication.divergence.FirstComparison;
 import io.usher.node.replication.ratisfixes.CommitWatch;
+import io.usher.node.replication.ratisfixes.VariableTimeouts;
 import io.usher.node.replication.storage.StorageDirectory;
+import io.usher.node.replication.timeouts.ElectionTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,7 @@ final class Monitors {
 
     private final RaftNode node;
     private final Parts parts;
+    private final ElectionTimeouts timeouts;
     private final FastElection fastElection;
     private final DurableMarkUpdater durable;
     private final PeerConnections peerConnections;
@@ -72,6 +75,7 @@ final class Monitors {
     Monitors(RaftNode node, Parts parts, BiFunction<Peer, Deadline, CompletionStage<Long>> terms) {
         this.node = node;
         this.parts = parts;
+        this.timeouts = new ElectionTimeouts(parts.settings().election(), System::nanoTime);
         this.fastElection = new FastElection(
                 parts.settings().group().self(),
                 new RaftElectorate(
@@ -79,7 +83,7 @@ final class Monitors {
                         parts.consensus()::primary,
                         node.elections(),
                         parts.threads().votes()),
-                parts.settings().election().min(),
+                timeouts::min,
                 parts.threads()::soon,
                 System::nanoTime);
         this.durable = new DurableMarkUpdater(node, parts.storage());
@@ -93,8 +97,12 @@ final class Monitors {
     }
 
     /** Starts the monitors, which run until the threads end. */
-    void begin() {
+    void begin() throws IOException {
         ReplicationThreads threads = parts.threads();
+        RatisConsensus consensus = parts.consensus();
+        VariableTimeouts.install(node.division(), timeouts);
+        threads.repeatSelfPaced(
+                () -> timeouts.tick(consensus.currentTerm(), consensus.primary().isPresent()));
         threads.repeatSelfPaced(fastElection::tick);
         threads.repeat(new DiskWatch(node::logProgress, parts.remedy())::tick, DiskWatch.TICK);
         threads.repeatSelfPaced(new CommitWatch(node.commitLog())::tick);
@@ -107,6 +115,10 @@ final class Monitors {
 
     /** Lets reads wait until the state has been compared with that of the other brokers. */
     void holdUntilCompared(LinearizableReads reads) {
+        if (!FirstComparison.canFinish(parts.digests().expectedCost())) {
+            LOG.info("the state is too large to be compared before this broker serves; comparing later");
+            return;
+        }
         Executor nextTick = CompletableFuture.delayedExecutor(
                 COMPARISON_TICK.toMillis(), TimeUnit.MILLISECONDS, parts.threads()::soon);
         FirstComparison first =
@@ -123,9 +135,10 @@ final class Monitors {
         parts.faults().diverged(why);
     }
 
-    /** A warning about brokers whose state differs from that of this one. */
-    Optional<String> divergence() {
-        return divergence.warning();
+    /** Warnings about brokers whose state differs from that of this one, and about grown timeouts. */
+    List<String> warnings() {
+        return Stream.concat(divergence.warning().stream(), timeouts.warning().stream())
+                .toList();
     }
 
     private Watchdog watchdog() {

@@ -369,8 +369,8 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
 
     /** The status of this broker; works without a quorum. Walks the storage directory, so not for every request. */
     public ReplicaStatus status() throws IOException {
-        return statusReader.read(
-                node.running().division(), consensus.primary(), monitors.flatMap(Monitors::divergence));
+        List<String> warnings = monitors.map(Monitors::warnings).orElse(List.of());
+        return statusReader.read(node.running().division(), consensus.primary(), warnings);
     }
 
     /**

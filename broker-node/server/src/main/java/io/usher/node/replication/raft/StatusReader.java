@@ -45,13 +45,12 @@ final class StatusReader {
 
     /**
      * @param primary current primary, as far as this broker knows
-     * @param divergence a warning about brokers with another state
+     * @param monitored the warnings of the monitors
      */
-    ReplicaStatus read(RaftServer.Division division, Optional<BrokerId> primary, Optional<String> divergence)
+    ReplicaStatus read(RaftServer.Division division, Optional<BrokerId> primary, List<String> monitored)
             throws IOException {
         DivisionInfo info = division.getInfo();
-        List<String> warnings = new ArrayList<>();
-        divergence.ifPresent(warnings::add);
+        List<String> warnings = new ArrayList<>(monitored);
         int voters = members.now().voters().size();
         if (voters == 1) {
             warnings.add("this site has one broker: it is not highly available");

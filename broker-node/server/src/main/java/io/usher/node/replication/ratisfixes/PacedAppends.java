@@ -88,6 +88,17 @@ public final class PacedAppends implements RpcType {
             return request;
         }
 
+        /** Heartbeats keep their interval when the timeouts of this broker grow: those of the others may not have. */
+        @Override
+        public long getHeartbeatWaitTimeMs() {
+            int timeout = VariableTimeouts.configured(getServer()).minRpcTimeoutMs();
+            long afterAnswer =
+                    timeout / 2 - getFollower().getLastRpcResponseTime().elapsedTimeMs();
+            long afterHeartbeat =
+                    timeout / 4 - getFollower().getLastHeartbeatSendTime().elapsedTimeMs();
+            return Math.min(super.getHeartbeatWaitTimeMs(), Math.max(afterAnswer, afterHeartbeat));
+        }
+
         @Override
         public long getWaitTimeMs() {
             long forEntries = notice.waitMillis(System.nanoTime());

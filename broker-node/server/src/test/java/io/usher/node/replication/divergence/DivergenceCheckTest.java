@@ -44,6 +44,12 @@ class DivergenceCheckTest {
         private final List<Long> asked = new ArrayList<>();
         private long applied = 10;
         private Duration cost = Duration.ZERO;
+        private boolean isCatchingUp;
+
+        @Override
+        public boolean isCatchingUp() {
+            return isCatchingUp;
+        }
 
         @Override
         public long applied() {
@@ -86,6 +92,24 @@ class DivergenceCheckTest {
 
         assertThat(!stops.isEmpty()).as(story).isEqualTo(stop);
         assertThat(check.warning().isPresent()).as(story).isEqualTo(warn);
+    }
+
+    @Test
+    void computesNoDigestWhileItCatchesUp() {
+        answer("2a", "2a");
+        own.isCatchingUp = true;
+        tick(3);
+        assertThat(own.asked).isEmpty();
+
+        own.isCatchingUp = false;
+        tick(1);
+        assertThat(own.asked).containsExactly(10L);
+    }
+
+    @Test
+    void readsWaitOnlyForAComparisonThatCanFinishInTime() {
+        assertThat(FirstComparison.canFinish(Duration.ofSeconds(9))).isTrue();
+        assertThat(FirstComparison.canFinish(FirstComparison.TIMEOUT)).isFalse();
     }
 
     @Test

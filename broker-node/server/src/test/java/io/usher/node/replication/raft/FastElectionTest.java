@@ -223,7 +223,7 @@ class FastElectionTest {
     }
 
     private FastElection succession(BrokerId self) {
-        return new FastElection(self, electorate, TIMEOUT, Runnable::run, () -> now);
+        return new FastElection(self, electorate, () -> TIMEOUT, Runnable::run, () -> now);
     }
 
     private static final class SeenVoters implements Electorate {
