@@ -170,6 +170,25 @@ public final class SiteClient implements AutoCloseable {
         return brokers.inOrder().get(0);
     }
 
+    /**
+     * Sends a read to one broker, and makes that the preferred one if it answers: for example, a broker that is nearer
+     * than the present one.
+     *
+     * @param broker one of {@link #brokers}
+     * @return completes with whether it has answered without an error in time
+     * @throws IllegalStateException if the client is closed
+     */
+    public <Q extends Message, A extends Message> CompletableFuture<Boolean> preferIfItServes(
+            String broker, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        if (!brokers().contains(broker)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return FirstMessage.of(method)
+                .send(brokers.channel(broker), request, timeout.toNanos(), new DepartureProbe())
+                .thenRun(() -> brokers.answered(broker))
+                .handle((preferred, failure) -> failure == null);
+    }
+
     /** Closes the connections. Watches return, and calls that are under way fail. */
     @Override
     public void close() {

@@ -226,10 +226,9 @@ public final class BrokerNode implements AutoCloseable {
         threads.repeat(ENTRY_TICK, new SelfRegistration(replication, replication::members, isLed, self)::tick);
     }
 
-    /** Shuts down gracefully: a primary first hands over, so that the site needs no election. */
-    void stop() {
+    /** As {@link Succession#resign}. */
+    void resign() {
         resign.run();
-        close();
     }
 
     /** Ends everything in the reverse order. */

@@ -2,8 +2,10 @@ package io.usher.node.broker;
 
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.server.ApiPort;
+import io.usher.node.api.warmup.BrokerWarmUp;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.process.EventLoops;
+import io.usher.node.process.WarmUp;
 import io.usher.node.replication.codec.LogFormat;
 import io.usher.node.wire.ServiceManager;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +63,7 @@ final class BrokerProcess {
                     runner.begin();
                     if (beginning.decrementAndGet() == 0) {
                         ServiceManager.ready("serves " + runners.size() + (runners.size() == 1 ? " site" : " sites"));
+                        WarmUp.start(BrokerWarmUp::new);
                     }
                     goOn(runner, left);
                 } catch (IOException | InterruptedException | RuntimeException e) {
@@ -102,11 +106,17 @@ final class BrokerProcess {
         }
     }
 
-    /** Ends all brokers in parallel, because each waits for its calls. */
+    /** Hands over first: clients that move to other brokers at the same time would slow the election down. */
     private void end() {
+        inParallel(BrokerRunner::resign);
         common.ports().values().forEach(ApiPort::beginStop);
+        inParallel(BrokerRunner::end);
+    }
+
+    /** Each broker waits for other machines, or for its calls. */
+    private void inParallel(Consumer<BrokerRunner> step) {
         List<Thread> ends = new ArrayList<>();
-        runners.forEach(runner -> ends.add(inThread("end-of-" + runner.site(), runner::end)));
+        runners.forEach(runner -> ends.add(inThread("end-of-" + runner.site(), () -> step.accept(runner))));
         for (Thread thread : ends) {
             try {
                 thread.join();

@@ -84,9 +84,14 @@ final class BrokerRunner {
         return node;
     }
 
+    /** Hands over the leadership if the broker has it, so that the site needs no election timeout. */
+    synchronized void resign() {
+        running.ifPresent(BrokerNode::resign);
+    }
+
     /** Closes the broker and prevents another start. */
     synchronized void end() {
         ended = true;
-        running.ifPresent(BrokerNode::stop);
+        running.ifPresent(BrokerNode::close);
     }
 }

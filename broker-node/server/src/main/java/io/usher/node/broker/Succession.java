@@ -56,8 +56,13 @@ final class Succession {
     /** Hands over the leadership if this broker has it, and declines it from now on. Blocks for a limited time. */
     void resign() {
         isStopping = true;
+        boolean wasLeading = replication.leading();
         try {
             preferred.resign().toCompletableFuture().get(HAND_OVER_SECONDS, TimeUnit.SECONDS);
+            if (wasLeading && !replication.leading()) {
+                // Until the successor has committed its first entry, this broker may be the quickest to confirm it.
+                isReady().toCompletableFuture().get();
+            }
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
                     "stopping without a leadership transfer; the other brokers will elect a primary: {}", e.toString());

@@ -33,7 +33,8 @@ class GracefulStopTest {
             // A primary records its own term a moment after it has registered, and that clears earlier promotions.
             soon().until(() -> profile(primary, id).hasLead());
 
-            primary.node().stop();
+            primary.node().resign();
+            primary.node().close();
 
             Start other = brokers.get(0);
             soon().until(() ->

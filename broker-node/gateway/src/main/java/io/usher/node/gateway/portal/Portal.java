@@ -12,6 +12,7 @@ import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.gateway.site.PortalSettings;
 import io.usher.node.gateway.site.SiteFollower;
+import io.usher.node.process.WarmUp;
 import io.usher.node.web.ConnectionTimeouts;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.DeploymentOptions;
@@ -195,6 +196,17 @@ public final class Portal implements AutoCloseable {
      */
     public Path socket(InetAddress destination) {
         return tls.isPresent() && tls.get().isShared(destination) ? sharedSocket() : socket;
+    }
+
+    /** Starts the warm-up. A portal without TLS runs on loopback only, and has little to warm up. */
+    public void warmUp() {
+        if (tls.isPresent()) {
+            WarmUp.start(this::exercise);
+        }
+    }
+
+    WarmUp.Exercise exercise() {
+        return new PortalWarmUp(vertx, socket);
     }
 
     List<Route> routes() {

@@ -74,6 +74,7 @@ public final class GatewayProcess implements AutoCloseable {
 
     private final SiteClient client;
     private final LogonReports logons;
+    private final OwnBroker ownBroker;
     private final SiteFollower site;
     private final AgentlessFollower agentless;
     private final List<RdpListener> listeners = new ArrayList<>();
@@ -88,6 +89,7 @@ public final class GatewayProcess implements AutoCloseable {
     private GatewayProcess(SiteClient client, GatewayConfig config) {
         this.client = client;
         this.logons = new LogonReports(client, registry);
+        this.ownBroker = new OwnBroker(client, config.brokers().get(0));
         this.site = new SiteFollower(client, config.name());
         this.agentless = new AgentlessFollower(config, client, registry);
     }
@@ -111,6 +113,8 @@ public final class GatewayProcess implements AutoCloseable {
         node.report(config, virtualIp);
         ServiceManager.ready("accepting clients at "
                 + node.measured.stream().map(GatewayMetrics.Port::listen).collect(Collectors.joining(", ")));
+        node.ownBroker.start();
+        node.portal.ifPresent(Portal::warmUp);
         ShutdownSignal.await(node, "gateway");
     }
 
@@ -224,6 +228,7 @@ public final class GatewayProcess implements AutoCloseable {
     @Override
     public void close() {
         site.close();
+        ownBroker.close();
         monitoring.ifPresent(MonitoringPort::close);
         sharedAddress.ifPresent(SharedAddressFollower::close);
         trusted.ifPresent(TrustedCertificates::close);

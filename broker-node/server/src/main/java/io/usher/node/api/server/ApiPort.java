@@ -9,6 +9,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.call.CallLog;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.ConnectionThreads;
+import io.usher.node.wire.InProcessLink;
 import io.usher.node.wire.Sockets;
 import io.usher.node.wire.UnauthenticatedConnections;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -162,7 +164,7 @@ public final class ApiPort {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(requireSafe(settings), credentials(settings));
         ConnectionThreads.serveClients(builder);
         connections.guard(builder);
-        limit(builder, settings);
+        limit(builder, settings.agentMessageBytes());
         UnaryDispatcher other = new UnaryDispatcher(routes, settings.tls().isPresent());
         return new Listening(
                 server(builder, routes),
@@ -176,8 +178,17 @@ public final class ApiPort {
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(Sockets.at(file), InsecureServerCredentials.create());
         ConnectionThreads.serveAtFile(builder);
-        limit(builder, settings);
+        limit(builder, settings.agentMessageBytes());
         return new LocalSocket(file, server(builder, routes));
+    }
+
+    /** Returns a server for one site that only this process can reach. Its calls are not logged. */
+    public static Server inProcess(InProcessLink link, SiteServices services) {
+        SiteRoutes routes = new SiteRoutes(new TreeSet<>(List.of(services.site().value())));
+        routes.add(new SiteHandlers(services, ServerLimits.CALLS, services.health()));
+        NettyServerBuilder builder = link.server();
+        limit(builder, ServerLimits.CLIENT_MESSAGE_BYTES);
+        return builder.directExecutor().fallbackHandlerRegistry(routes).build();
     }
 
     private static Server server(NettyServerBuilder builder, SiteRoutes routes) {
@@ -210,9 +221,9 @@ public final class ApiPort {
         }
     }
 
-    private static void limit(NettyServerBuilder builder, ApiServerSettings settings) {
+    private static void limit(NettyServerBuilder builder, int messageBytes) {
         builder.addStreamTracerFactory(MessageSizeGuard.factory(ServerLimits.UNFINISHED_BYTES))
-                .maxInboundMessageSize(settings.agentMessageBytes())
+                .maxInboundMessageSize(messageBytes)
                 .maxInboundMetadataSize(ServerLimits.METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(ServerLimits.CALLS_PER_CONNECTION)
                 .maxRstFramesPerWindow(ServerLimits.RESETS, ServerLimits.RESET_WINDOW_SECONDS)
