@@ -204,7 +204,7 @@
               <executable>${project.basedir}/src/main/assembly/list-classes</executable>
               <arguments>
                 <argument>${project.build.directory}/usher</argument>
-                <argument>${project.build.directory}/broker.classlist</argument>
+                <argument>${project.build.directory}/classlist.inputs</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

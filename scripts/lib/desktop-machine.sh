@@ -103,9 +103,9 @@ prepare_systemd() {
   done
   # It cannot start here, and every client of the sound server would wait 25 s for it.
   rm -f "$root/usr/share/dbus-1/system-services/org.freedesktop.RealtimeKit1.service"
-  # Seven JVMs share the cores for a few minutes, too short for the optimizing compiler to pay off.
+  # Tests set JVM options that save time; benchmarks and the demo run the shipped ones.
   mkdir -p "$root/etc/systemd/system.conf.d"
-  printf '[Manager]\nDefaultEnvironment=USHER_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' \
+  printf '[Manager]\nDefaultEnvironment="USHER_JAVA_OPTS=%s"\n' "${USHER_JAVA_OPTS:-}" \
     >"$root/etc/systemd/system.conf.d/lab.conf"
   echo "$name" >"$root/etc/hostname"
   # The lab has no name server, so a lookup must fail at once instead of timing out.

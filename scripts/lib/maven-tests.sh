@@ -48,8 +48,8 @@ is_built() {
 
 # Runs an execution of Failsafe in the root pom, or default-cli. Usage: integration_tests EXECUTION [OPTION...]
 integration_tests() {
-  # Agents and gateways run too briefly for the optimizing compiler to pay off.
-  USHER_JAVA_OPTS="${USHER_JAVA_OPTS--XX:TieredStopAtLevel=1}" \
+  # Services run too briefly for the optimizing compiler or a warm-up to pay off. The lab's machines get this, too.
+  USHER_JAVA_OPTS="${USHER_JAVA_OPTS--XX:TieredStopAtLevel=1 -Dusher.warm-up=false}" \
     maven --projects integration-tests "failsafe:integration-test@$1" failsafe:verify "${@:2}"
 }
 

@@ -5,21 +5,12 @@
 
 run_step() {
   case "$1" in
-    broker-archive) archive_broker_classes ;;
     native-sockets) maven --threads 2 surefire:test@native-sockets ;;
     newer-jdk) on_newer_jdk test.newer.jvm surefire:test@newer-jdk ;;
     newer-jdk-all) on_newer_jdk test.jvm surefire:test -Dsurefire.reportNameSuffix=newer-jdk ;;
     debian-12:*) on_debian_12 "${1#*:}" ;;
     *) cannot "$budget names the step $1, which scripts/test does not know" ;;
   esac
-}
-
-# Makes later test brokers start faster. Commands and installed packages keep the archive that users have.
-archive_broker_classes() {
-  local archive="$PWD/integration-tests/target/broker.jsa"
-  maven_options+=("-Dusher.archive=$archive")
-  integration-tests/src/test/archive-test-classes "$PWD/broker-node/target/usher" \
-    "$PWD/integration-tests/target/tools/lib/usher-tools.jar" "$PWD/broker-node/target/broker.classlist" "$archive"
 }
 
 # Usage: on_newer_jdk PROPERTY MAVEN-ARGUMENT...

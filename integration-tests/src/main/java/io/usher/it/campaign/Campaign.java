@@ -63,7 +63,7 @@ public final class Campaign {
                 .takeWhile(step -> end - System.nanoTime() > 0)
                 .iterator();
         Round round = new Round(place, seed, Round.Load.HEAVY, out);
-        Round.Verdict verdict = round.play(Round.brokers().withBrokers(brokers), steps);
+        Round.Verdict verdict = round.play(Round.brokers().withBrokers(brokers).asInProduction(), steps);
         operations += verdict.operations();
         verdict.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
         out.accept("  " + verdict.operations() + " operations, "

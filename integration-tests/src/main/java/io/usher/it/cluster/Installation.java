@@ -52,16 +52,9 @@ public record Installation(Path home, Path java) {
         return command;
     }
 
-    /**
-     * As {@code bin/usher} does it for commands; a JVM that cannot use the archive ignores it. Test brokers start so
-     * often that they should not relocate the archive each time. The system property {@code usher.archive} names
-     * another archive for this build.
-     */
+    /** As {@code bin/usher} does it; a JVM that cannot use the archive ignores it. */
     private List<String> classArchive() {
-        String other = System.getProperty("usher.archive");
-        Path archive = other != null && equals(ofThisBuild())
-                ? Path.of(other)
-                : home.resolve("lib").resolve("usher.jsa");
+        Path archive = home.resolve("lib").resolve("usher.jsa");
         return Files.isRegularFile(archive)
                 ? List.of(
                         "-Xshare:auto",

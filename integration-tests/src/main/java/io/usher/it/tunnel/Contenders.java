@@ -107,7 +107,8 @@ final class Contenders implements AutoCloseable {
 
     /** The site has one simulated host, whose route leads to the source. */
     private TestCluster startSite(ScreenSource source) throws IOException {
-        TestCluster cluster = keep(TestCluster.aCluster().withBrokers(1).startIn(folder));
+        TestCluster cluster =
+                keep(TestCluster.aCluster().withBrokers(1).asInProduction().startIn(folder));
         cluster.awaitPrimary();
         UsherClient client = keep(cluster.client());
         Farm.setUp(client, Pool.newBuilder());

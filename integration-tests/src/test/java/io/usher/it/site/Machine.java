@@ -19,10 +19,7 @@ record Machine(String name, Path root, String address) {
     private static final int PARTLY_DONE = 9;
     private static final String USHER = System.getProperty("usher.home") + "/bin/usher";
     private static final String JDK = System.getProperty("usher.build.jdk");
-    private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1 -Xmx256m"
-            + Optional.ofNullable(System.getProperty("usher.archive"))
-                    .map(archive -> " -XX:SharedArchiveFile=" + archive)
-                    .orElse("");
+    private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1 -Dusher.warm-up=false -Xmx256m";
 
     /** The exit code of a command, and its standard output and error together. */
     record Result(int exit, String output) {}
