@@ -19,9 +19,6 @@ public final class FirstComparison {
     /** After an outage the whole site waits, and the digests of a large one can take much longer. */
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Allowance for the attempt that starts the digests, which gives up on slow answers. */
-    private static final Duration QUESTIONS = Duration.ofSeconds(5);
-
     private static final int MAX_ATTEMPTS = 3;
     private static final Logger LOG = LoggerFactory.getLogger(FirstComparison.class);
 
@@ -59,13 +56,6 @@ public final class FirstComparison {
         this.compare = compare;
         this.nextTick = nextTick;
         this.nanoTime = nanoTime;
-    }
-
-    /**
-     * Whether a comparison with digests that take so long can end before the timeout. Otherwise, waiting is useless.
-     */
-    public static boolean canFinish(Duration digest) {
-        return digest.plus(QUESTIONS).compareTo(TIMEOUT) < 0;
     }
 
     /**

@@ -78,11 +78,6 @@ final class Digests implements OwnFingerprints {
                 .isPresent();
     }
 
-    /** An estimate before the first digest, which takes about twice as long as reading the snapshot did. */
-    Duration expectedCost() {
-        return snapshots.loadTime().multipliedBy(2);
-    }
-
     @Override
     public Duration cost() {
         return queue.cost();

@@ -115,10 +115,6 @@ final class Monitors {
 
     /** Lets reads wait until the state has been compared with that of the other brokers. */
     void holdUntilCompared(LinearizableReads reads) {
-        if (!FirstComparison.canFinish(parts.digests().expectedCost())) {
-            LOG.info("the state is too large to be compared before this broker serves; comparing later");
-            return;
-        }
         Executor nextTick = CompletableFuture.delayedExecutor(
                 COMPARISON_TICK.toMillis(), TimeUnit.MILLISECONDS, parts.threads()::soon);
         FirstComparison first =

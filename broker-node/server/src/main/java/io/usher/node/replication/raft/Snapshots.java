@@ -10,7 +10,6 @@ import io.usher.node.replication.storage.StorageRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,8 +39,6 @@ final class Snapshots implements StateMachineStorage {
      */
     private volatile Optional<SnapshotInfo> published = Optional.empty();
 
-    private volatile Duration loadTime = Duration.ZERO;
-
     Snapshots(SiteId site) {
         this.site = site;
     }
@@ -67,10 +64,8 @@ final class Snapshots implements StateMachineStorage {
         List<SnapshotFile> all = opened().list();
         for (SnapshotFile snapshot : all) {
             try {
-                long begin = System.nanoTime();
                 Replica.Position position = new Replica.Position(snapshot.term(), snapshot.index());
                 Replica.Capture capture = new Replica.Capture(position, opened().read(snapshot));
-                loadTime = Duration.ofNanos(System.nanoTime() - begin);
                 published = Optional.of(info(snapshot));
                 return Optional.of(capture);
             } catch (FormatException e) {
@@ -84,11 +79,6 @@ final class Snapshots implements StateMachineStorage {
                     "every snapshot of this broker is damaged. " + StorageRefusedException.REPLACE);
         }
         return Optional.empty();
-    }
-
-    /** How long {@link #load} took to read the snapshot; zero without one. */
-    Duration loadTime() {
-        return loadTime;
     }
 
     /** Writes a snapshot at a reduced speed. Ratis does not know of it until it is published. */

@@ -107,12 +107,6 @@ class DivergenceCheckTest {
     }
 
     @Test
-    void readsWaitOnlyForAComparisonThatCanFinishInTime() {
-        assertThat(FirstComparison.canFinish(Duration.ofSeconds(9))).isTrue();
-        assertThat(FirstComparison.canFinish(FirstComparison.TIMEOUT)).isFalse();
-    }
-
-    @Test
     void aStandbyIsJudgedByTheVoters() {
         members = new GroupMembers(peers("b2"), peers("b1"));
         answer("2b");
