@@ -6,6 +6,7 @@ import static io.usher.it.desktops.InstalledSite.VIRTUAL_IP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +130,20 @@ class AvailabilityStories {
         site.host().type("systemctl restart usher-agent");
         browser.run("awaitReconnect");
         typeAndSave(browser, "agent");
+        machines.awaitHealthy();
+    }
+
+    @Test
+    void aGatewayReturnsToTheBrokerOnItsOwnMachine() {
+        LabServer machine = machines.holder();
+        String returns = "journalctl --unit usher-gateway | grep -c 'using the broker on this machine again' || true";
+        machine.type("systemctl stop usher-broker");
+        String before = machine.type(returns);
+
+        machine.type("systemctl start usher-broker");
+
+        Waiting.until(
+                "the gateway has returned", LIMIT, () -> !machine.type(returns).equals(before));
         machines.awaitHealthy();
     }
 

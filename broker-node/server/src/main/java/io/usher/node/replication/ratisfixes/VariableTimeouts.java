@@ -10,7 +10,7 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * Makes a running server use election timeouts that change. Ratis 3.3 reads them from its options once.
  *
- * <p>Reproduced by {@code ColdBrokersIT}. Remove when Ratis can reconfigure these timeouts.
+ * <p>Reproduced by {@code GrownTimeoutsTest}. Remove when Ratis can reconfigure these timeouts.
  */
 public final class VariableTimeouts implements DivisionProperties {
 
