@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class InstalledMachines {
     static final Path SOURCE_TREE = Path.of(System.getProperty("usher.source"));
 
     private final Map<String, LabServer> servers = new LinkedHashMap<>();
+    private final List<LabServer> onDebian = new ArrayList<>();
+    private final SharedClassArchive archive;
     private final DesktopLab lab;
     private final Path folder;
     private final Path debian;
@@ -34,6 +37,7 @@ final class InstalledMachines {
     InstalledMachines(DesktopLab lab, Path folder) {
         this.lab = lab;
         this.folder = folder;
+        archive = new SharedClassArchive(folder.resolve("usher.jsa"));
         // The path follows any progress messages.
         List<String> printed = LabCommand.run(
                         "", List.of(SOURCE_TREE + "/scripts/lab-root", DEBIAN), Duration.ofMinutes(30))
@@ -45,7 +49,9 @@ final class InstalledMachines {
     }
 
     LabServer bootDebian(String name, boolean withServices) throws IOException {
-        return boot(name, new LabServer.Image(debian, withServices));
+        LabServer server = boot(name, new LabServer.Image(debian, withServices));
+        onDebian.add(server);
+        return server;
     }
 
     LabServer boot(String name, LabServer.Image image) throws IOException {
@@ -61,17 +67,27 @@ final class InstalledMachines {
 
     /** Runs a line on the machine that a prompt of the manual names, and adds it to {@code commands.txt}. */
     String type(String machine, String line) throws IOException {
-        // apt may ask to continue.
-        String typed = (line.startsWith("apt") ? "echo y | " + HIGH_PRIORITY : "")
-                + line.replace("10.0.0.100", InstalledSite.VIRTUAL_IP);
+        String typed = line.replace("10.0.0.100", InstalledSite.VIRTUAL_IP);
         String output = machine.equals(ManualCommand.WORKSTATION)
                 ? onWorkstation(typed)
-                : requireNonNull(servers.get(machine)).type("export USHER_TIMEOUT=60s && " + typed);
+                : onServer(requireNonNull(servers.get(machine)), typed);
         Files.writeString(
                 folder.resolve("commands.txt"),
                 machine + ": " + line + "\n" + output + "\n",
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
+        return output;
+    }
+
+    private String onServer(LabServer server, String line) throws IOException {
+        boolean sharesArchive = onDebian.contains(server) && line.matches("apt install .*\\./usher\\.deb.*");
+        // apt may ask to continue.
+        String prefix = (line.startsWith("apt") ? "echo y | " + HIGH_PRIORITY : "")
+                + (sharesArchive ? archive.offerTo(server) : "");
+        String output = server.type("export USHER_TIMEOUT=60s && " + prefix + line);
+        if (sharesArchive) {
+            archive.keepFrom(server);
+        }
         return output;
     }
 
