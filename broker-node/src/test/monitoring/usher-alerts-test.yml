@@ -226,3 +226,14 @@ tests:
         exp_samples:
           - {labels: '{broker="old"}', value: 1}
           - {labels: '{broker="failing"}', value: 1}
+
+  - name: a critical condition lasts
+    interval: 30s
+    input_series:
+      - {series: 'usher_condition{type="heap-full", severity="critical", subject="brokers/b1"}', values: '1x10'}
+      - {series: 'usher_condition{type="redundancy", severity="advice", subject="site"}', values: '1x10'}
+    promql_expr_test:
+      - expr: count by (type) (ALERTS{alertname="UsherCriticalCondition", alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{type="heap-full"}', value: 1}

@@ -85,3 +85,11 @@ test("an application that fails leaves a host that has released its session", as
   watch.update({ ...RUNNING, failedFence: SEAT.fence });
   assert.equal(await watch.failure, "launch_failed");
 });
+
+test("a missing account is named with its host once no other host is left", async () => {
+  const refused = { reason: "no_account", wasShown: false };
+  answer({ released: true, host: "h1" });
+  assert.equal(await new Logon(0).ended(SEAT, refused), OTHER_HOST);
+  answer({ released: true, host: "h2", lastHost: true });
+  assert.equal(await new Logon(0).ended(SEAT, refused), "no_account@h2");
+});

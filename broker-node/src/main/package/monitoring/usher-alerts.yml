@@ -210,3 +210,12 @@ groups:
           summary: "The windows_exporter of host {{ $labels.host }} cannot be read"
           description: >-
             Its sessions are estimated from connections, and its load is unknown. 'usher host check' shows why.
+
+      - alert: UsherCriticalCondition
+        expr: max by (job, type, subject) (usher_condition{severity="critical"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Users are affected by {{ $labels.type }} of {{ $labels.subject }}"
+          description: "'usher cluster status' shows the cause and the remedy."

@@ -21,6 +21,7 @@ class ModuleRules {
             .layer("common")
             .definedBy(packages(
                     "acme",
+                    "condition",
                     "config",
                     "enrollment",
                     "files",

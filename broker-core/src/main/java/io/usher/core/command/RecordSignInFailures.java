@@ -29,6 +29,22 @@ public record RecordSignInFailures(List<SignInFailure> failures, int omitted) im
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
+        return failures.stream()
+                        .allMatch(
+                                failure -> failure.reason() == failure.reason().general())
+                ? FeatureLevel.SECURITY
+                : FeatureLevel.MORE_CAUSES;
+    }
+
+    /** The same batch in the terms of a feature level. */
+    public RecordSignInFailures at(FeatureLevel level) {
+        return level.covers(FeatureLevel.MORE_CAUSES)
+                ? this
+                : new RecordSignInFailures(
+                        failures.stream()
+                                .map(one -> new SignInFailure(
+                                        one.user(), one.reason().general(), one.source(), one.count()))
+                                .toList(),
+                        omitted);
     }
 }

@@ -89,7 +89,7 @@ public record ReportInventory(
     @Override
     public FeatureLevel needs() {
         if (health.isPresent()) {
-            return FeatureLevel.HEALTH;
+            return health.get().needs();
         }
         return entries.stream().anyMatch(InventoryEntry::hasHelperReport) ? FeatureLevel.LAUNCHES : FeatureLevel.FIRST;
     }

@@ -23,6 +23,7 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.state.answer.PackedAnswers;
 import io.usher.core.state.answer.RememberedAnswer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,6 +77,11 @@ public record StateImage(
 
     /** The state before the first command. */
     public static final StateImage EMPTY = new StateImageBuilder().build();
+
+    /** Returns an empty list in which a reader of snapshots collects the answers with the least memory. */
+    public static List<RememberedAnswer> newAnswerList() {
+        return new PackedAnswers();
+    }
 
     /**
      * The same state as the beginning of another site. State that is tied to the old site's log is left out: brokers

@@ -10,6 +10,7 @@ import io.usher.node.cli.StandardOutput;
 import io.usher.node.cli.UsageFailures;
 import io.usher.node.command.local.ConfigurationFlags;
 import io.usher.node.command.local.ProcessStarters;
+import io.usher.node.process.ChildProcess;
 import io.usher.node.wire.HostNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -33,6 +34,7 @@ public final class Main {
      */
     public static void main(String[] arguments) {
         HostNames.followTheSystem();
+        ChildProcess.avoidSpawnHelper();
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         // The command line takes the stream from there, and detects the terminal's encoding.
         System.setOut(new PrintStream(output, true, Charset.defaultCharset()));

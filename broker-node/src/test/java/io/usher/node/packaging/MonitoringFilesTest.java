@@ -9,12 +9,17 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.usher.node.api.server.CallMetrics;
 import io.usher.node.backup.BackupState;
+import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.ListedCondition;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetricsTest;
+import io.usher.node.http.ConditionMetrics;
 import io.usher.node.replication.client.CommandMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -119,7 +124,10 @@ class MonitoringFilesTest {
                 "usher_gateway_clients_refused_total");
         Stream<String> backups = new BackupMetrics(() -> BackupState.NONE)
                 .collect().stream().map(metric -> metric.getMetadata().getPrometheusName());
-        return Stream.of(figures, counted, gateways, backups)
+        ListedCondition any = new ListedCondition(ConditionType.CLOCK.of(""), List.of("site"), "", Instant.EPOCH);
+        Stream<String> conditions = new ConditionMetrics(() -> List.of(any))
+                .collect().stream().map(metric -> metric.getMetadata().getPrometheusName());
+        return Stream.of(figures, counted, gateways, backups, conditions)
                 .flatMap(names -> names)
                 .collect(Collectors.toSet());
     }

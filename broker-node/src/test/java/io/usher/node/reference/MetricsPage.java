@@ -16,11 +16,14 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.usher.client.SiteClient;
 import io.usher.node.api.server.CallMetrics;
 import io.usher.node.backup.BackupState;
+import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.ListedCondition;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.acme.CertificateMetrics;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetricsTest;
+import io.usher.node.http.ConditionMetrics;
 import io.usher.node.http.ConnectionMetrics;
 import io.usher.node.rdp.ListenerCounters;
 import io.usher.node.replication.client.CommandMetrics;
@@ -29,11 +32,14 @@ import io.usher.node.wire.UnauthenticatedConnections.Figures;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
@@ -62,6 +68,8 @@ final class MetricsPage {
             | `transport` | `websocket` or `two_connections`. |
             | `direction` | `to_host` or `to_client`. |
             | `verdict` | `accepted` or `wrong`. |
+            | `type`, `severity` | The kind of a [condition](#conditions). |
+            | `subject` | `site`, or a resource name such as `gateways/g1`. |
             """;
 
     private static final List<String> HEADER = List.of("Metric", "Type", "Labels", "Description");
@@ -75,13 +83,24 @@ final class MetricsPage {
                 .table(HEADER, sorted(gateway()))
                 .heading(2, "Labels")
                 .block(LABELS)
+                .heading(2, "Conditions")
+                .table(List.of("Type", "Severity", "Meaning"), conditions())
                 .toString();
+    }
+
+    private static List<List<String>> conditions() {
+        return Stream.of(ConditionType.values())
+                .map(type -> List.of(
+                        code(type.id()), type.severity().name().toLowerCase(Locale.ROOT), text(type.meaning() + ".")))
+                .toList();
     }
 
     private static List<List<String>> broker() throws ReflectiveOperationException {
         List<List<String>> rows = new ArrayList<>(scraped(BrokerMetricsTest.metricsOfPrimary()));
         rows.addAll(scraped(new BackupMetrics(() -> BackupState.NONE).collect()));
         rows.addAll(scraped(new ConnectionMetrics(() -> new Figures(0, 0, 0)).collect()));
+        ListedCondition any = new ListedCondition(ConditionType.CLOCK.of(""), List.of("site"), "", Instant.EPOCH);
+        rows.addAll(scraped(new ConditionMetrics(() -> List.of(any)).collect()));
         rows.addAll(declared(new CallMetrics()));
         rows.addAll(declared(new CommandMetrics()));
         rows.addAll(declared(create("io.usher.node.replication.raft.RaftMetrics", "b1")));

@@ -62,8 +62,11 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** A second factor precedes a password change, users' actions leave the audit trail, and groups follow domains. */
     public static final FeatureLevel ACCOUNT_PROTECTION = new FeatureLevel(5);
 
+    /** Locked accounts and hosts that are not set up have causes of their own. */
+    public static final FeatureLevel MORE_CAUSES = new FeatureLevel(6);
+
     /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
-    private static final int HIGHEST = 5;
+    private static final int HIGHEST = 6;
 
     public FeatureLevel {
         Range.require("feature level", value, 1, Integer.MAX_VALUE);

@@ -14,11 +14,16 @@ public enum HealthCause {
     /** Several users in a row got no desktop. */
     LOGONS_FAILING,
     /** An agentless host presents an identity that is not trusted. */
-    UNTRUSTED_IDENTITY;
+    UNTRUSTED_IDENTITY,
+    /** xrdp no longer starts the session helper, so an application would open the whole desktop. */
+    NOT_SET_UP;
 
     /** Whether no logon can succeed, so that the host is useless even as a last resort. */
     public boolean isConclusive() {
-        return this == RDP_SERVER_DOWN || this == SESSION_MANAGER_DOWN || this == UNTRUSTED_IDENTITY;
+        return this == RDP_SERVER_DOWN
+                || this == SESSION_MANAGER_DOWN
+                || this == UNTRUSTED_IDENTITY
+                || this == NOT_SET_UP;
     }
 
     /** Whether it follows from failed logons. No check shows when such a problem is over, so it expires. */

@@ -13,7 +13,7 @@ public record SignInFailure(Optional<UserName> user, Reason reason, SignInSource
 
     /** Why an attempt failed. */
     public enum Reason {
-        /** The name or the password is wrong, or the account is locked or has expired. */
+        /** The name or the password is wrong, or the account was refused without a reason. */
         WRONG_PASSWORD,
         /** The password was not checked, because of earlier failures. */
         TOO_MANY_ATTEMPTS,
@@ -22,7 +22,16 @@ public record SignInFailure(Optional<UserName> user, Reason reason, SignInSource
         /** The directory, the hosts or the provider could not be asked. */
         UNAVAILABLE,
         /** The password is right, but has to be changed first. */
-        PASSWORD_EXPIRED
+        PASSWORD_EXPIRED,
+        /** The account is known to be locked or disabled, or to have expired. */
+        ACCOUNT_LOCKED,
+        /** A restriction on the account, such as its logon hours, forbids the sign-in. */
+        ACCOUNT_RESTRICTED;
+
+        /** Returns the reason as the user saw it, which is also how feature levels below 6 record it. */
+        public Reason general() {
+            return this == ACCOUNT_LOCKED || this == ACCOUNT_RESTRICTED ? WRONG_PASSWORD : this;
+        }
     }
 
     public SignInFailure {

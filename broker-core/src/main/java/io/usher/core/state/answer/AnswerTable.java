@@ -1,13 +1,10 @@
 package io.usher.core.state.answer;
 
-import io.usher.core.command.Answer.Granted;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
 import io.usher.core.state.encoding.TextHash;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,8 +29,7 @@ final class AnswerTable {
     private long[] earlier = new long[FIRST_LENGTH];
     // Numbers of answers that found no room in their chain.
     private final SortedMap<RequestId, Long> crowded = new TreeMap<>();
-    // The block for the next grant.
-    private GrantBlock grants = new GrantBlock(0);
+    private final AnswerPacker packer = new AnswerPacker();
     private long oldest = 1;
     private long next = 1;
 
@@ -59,22 +55,26 @@ final class AnswerTable {
     }
 
     void add(RememberedAnswer answer) {
+        packer.pack(answer, (block, placeInBlock) -> add(block, placeInBlock, answer.request()));
+    }
+
+    /** Shares the blocks of a packed list, so that a broker that loads a snapshot does not hold them twice. */
+    void addAll(List<RememberedAnswer> answers) {
+        if (answers instanceof PackedAnswers packed) {
+            packed.forEachPacked(
+                    (block, place) -> add(block, place, block.get(place).request()));
+        } else {
+            answers.forEach(this::add);
+        }
+    }
+
+    private void add(AnswerBlock block, int placeInBlock, RequestId request) {
         if (size() == blocks.length) {
             grow();
         }
-        int place = place(next);
-        if (answer.reply() instanceof Granted granted) {
-            byte[] texts = GrantBlock.texts(answer.request(), granted);
-            if (!grants.hasRoomFor(texts.length)) {
-                grants = new GrantBlock(texts.length);
-            }
-            blocks[place] = grants;
-            placesInBlock[place] = grants.add(answer, granted, texts);
-        } else {
-            blocks[place] = new AnswerBlock.Single(answer);
-            placesInBlock[place] = 0;
-        }
-        chain(TextHash.of(answer.request().value()));
+        blocks[place(next)] = block;
+        placesInBlock[place(next)] = placeInBlock;
+        chain(TextHash.of(request.value()));
     }
 
     void removeFirst() {
@@ -85,16 +85,13 @@ final class AnswerTable {
         oldest++;
     }
 
-    /** All answers in order of arrival. Unpacked while they are read, so reading may take long. */
+    /** All answers in order of arrival. */
     List<RememberedAnswer> image() {
-        AnswerBlock[] allBlocks = new AnswerBlock[size()];
-        int[] allPlaces = new int[size()];
-        for (int i = 0; i < allBlocks.length; i++) {
-            int place = place(oldest + i);
-            allBlocks[i] = blocks[place];
-            allPlaces[i] = placesInBlock[place];
+        PackedAnswers all = new PackedAnswers(size());
+        for (long number = oldest; number < next; number++) {
+            all.append(blocks[place(number)], placesInBlock[place(number)]);
         }
-        return new Image(allBlocks, allPlaces);
+        return all;
     }
 
     private RememberedAnswer answer(long number) {
@@ -141,26 +138,5 @@ final class AnswerTable {
 
     private int place(long number) {
         return (int) number & (blocks.length - 1);
-    }
-
-    private static final class Image extends AbstractList<RememberedAnswer> implements RandomAccess {
-
-        private final AnswerBlock[] blocks;
-        private final int[] places;
-
-        Image(AnswerBlock[] blocks, int[] places) {
-            this.blocks = blocks;
-            this.places = places;
-        }
-
-        @Override
-        public RememberedAnswer get(int index) {
-            return blocks[index].get(places[index]);
-        }
-
-        @Override
-        public int size() {
-            return blocks.length;
-        }
     }
 }

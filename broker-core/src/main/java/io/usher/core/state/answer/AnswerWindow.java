@@ -38,7 +38,7 @@ public final class AnswerWindow {
     }
 
     public void restore(List<RememberedAnswer> remembered, long dropped) {
-        remembered.forEach(answers::add);
+        answers.addAll(remembered);
         droppedEarly = dropped;
     }
 

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 public final class ChildProcess implements AutoCloseable {
 
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
+    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
+    private static final int FIRST_JDK_TO_DEPRECATE_VFORK = 25;
 
     private final Process process;
 
@@ -23,6 +25,18 @@ public final class ChildProcess implements AutoCloseable {
     @FunctionalInterface
     public interface Limit {
         boolean isExceeded() throws IOException;
+    }
+
+    /**
+     * By default the JDK starts programs through its {@code jspawnhelper}, which refuses to work for a running JVM once
+     * an update has replaced it (JDK-8325621). Call this before the first program is started.
+     */
+    public static void avoidSpawnHelper() {
+        if ("Linux".equals(System.getProperty("os.name")) && System.getProperty(LAUNCH_MECHANISM) == null) {
+            // FORK copies the page tables of the whole heap.
+            boolean hasVfork = Runtime.version().feature() < FIRST_JDK_TO_DEPRECATE_VFORK;
+            System.setProperty(LAUNCH_MECHANISM, hasVfork ? "VFORK" : "FORK");
+        }
     }
 
     /** Starts the program. {@link ProgramErrors} describes a failure. */

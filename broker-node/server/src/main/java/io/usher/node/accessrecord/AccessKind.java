@@ -24,5 +24,6 @@ public enum AccessKind {
     SHADOW,
     SECOND_FACTOR_MISSING,
     PASSWORD_CHANGED,
-    END_REQUESTED
+    END_REQUESTED,
+    LOGON_FAILED
 }

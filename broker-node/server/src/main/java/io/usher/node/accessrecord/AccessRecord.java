@@ -61,6 +61,8 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
             CommandEvents events = new CommandEvents(outcome, ofEntry);
             new IdentityEvents(before, context, outcome, events).derive(command);
             new UsageEvents(before, command, outcome, events).derive();
+            // Last, so that the other events keep the positions that brokers of earlier releases give them.
+            new LogonFailureEvents(before, outcome, events).derive(command);
         } catch (RuntimeException e) {
             // The same defect would stop every broker at this entry, at every start.
             LOG.error("cannot derive the access events of {}; the record has a gap there", outcome.position(), e);

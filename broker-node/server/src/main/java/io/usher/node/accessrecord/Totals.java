@@ -33,6 +33,7 @@ public final class Totals {
             AccessKind.SECOND_FACTOR_FAILED,
             AccessKind.LAUNCH,
             AccessKind.LAUNCH_REFUSED,
+            AccessKind.LOGON_FAILED,
             AccessKind.CONNECT);
 
     private final Grouping grouping;

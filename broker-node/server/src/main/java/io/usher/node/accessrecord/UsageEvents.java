@@ -166,7 +166,7 @@ record UsageEvents(BrokerView before, Command command, Outcome outcome, CommandE
         events.add(kind, Who.of(session.user(), session.client()), what(session, resource), detail);
     }
 
-    private static What what(Session session, Optional<ResourceId> resource) {
+    static What what(Session session, Optional<ResourceId> resource) {
         return new What(
                 resource.map(ResourceId::value).orElse(""),
                 session.host().value(),

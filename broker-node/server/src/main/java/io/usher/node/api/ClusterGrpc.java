@@ -9,12 +9,13 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.backup.BackupStatuses;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.condition.ConditionList;
+import io.usher.node.api.condition.ReportedConditions;
+import io.usher.node.api.condition.StateConditions;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
-import io.usher.node.api.gateway.GatewayWarnings;
 import io.usher.node.api.gateway.SharedAddressStatus;
-import io.usher.node.api.health.HealthWarnings;
 import io.usher.node.api.mapping.ReplicaStatusMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.membership.BrokerFacts;
@@ -22,15 +23,16 @@ import io.usher.node.api.membership.ClusterSummary;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.api.membership.SupportedLevels;
-import io.usher.node.api.power.PowerWarnings;
-import io.usher.node.api.security.CredentialWarnings;
-import io.usher.node.api.security.SecurityWarnings;
 import io.usher.node.api.siteconfig.BrokerSections;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.ListedCondition;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicaStatus;
 import io.usher.node.telemetry.BuildVersion;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetBrokerStatusRequest;
@@ -67,6 +69,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     private final OtherBrokers others;
     private final BrokerFacts facts;
     private final Executor diskReaders;
+    private final ConditionList list = new ConditionList();
     private volatile Optional<BrokerSections> sections = Optional.empty();
 
     /** The status of one broker, as its replication reports it and as the API shows it. */
@@ -94,12 +97,18 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
 
     @Override
     public void getClusterStatus(GetClusterStatusRequest request, StreamObserver<GetClusterStatusResponse> observer) {
-        calls.answer(observer, call -> {
-            List<CompletableFuture<BrokerStatus>> asked = askOthers();
-            return own().thenCombine(
-                            known(call), (own, known) -> new Answer(own, call.header(known), known.value(), standbys()))
-                    .thenCombine(all(asked), (answer, statuses) -> answer.with(statuses, facts.siteId()));
-        });
+        calls.answer(observer, call -> summarize(call).thenApply(Summary::response));
+    }
+
+    /** Returns the site's conditions, as {@code GetClusterStatus} would. */
+    public CompletionStage<List<ListedCondition>> conditions() {
+        return summarize(calls.open(TIMEOUT)).thenApply(Summary::conditions);
+    }
+
+    private CompletionStage<Summary> summarize(Call call) {
+        List<CompletableFuture<BrokerStatus>> asked = askOthers();
+        return own().thenCombine(known(call), (own, known) -> new Answer(own, call.header(known), known.value()))
+                .thenCombine(all(asked), this::summarize);
     }
 
     @Override
@@ -155,29 +164,54 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                 .collect(Collectors.toSet());
     }
 
-    private record Answer(Own own, ResponseHeader header, Known known, Set<String> standbys) {
+    private record Answer(Own own, ResponseHeader header, Known known) {}
 
-        GetClusterStatusResponse with(List<BrokerStatus> statuses, String siteId) {
-            List<BrokerStatus> all = new ArrayList<>(List.of(own.shown()));
-            for (BrokerStatus status : statuses) {
-                boolean silent = !status.getError().isEmpty();
-                all.add(silent ? ReplicaStatusMapping.withContact(status, own.replica()) : status);
-            }
-            ClusterSummary picture = new ClusterSummary(all, standbys);
-            GetClusterStatusResponse.Builder response = GetClusterStatusResponse.newBuilder();
-            known.address().toProto().ifPresent(response::setSharedAddress);
-            return response.setHeader(header)
-                    .setSiteId(siteId)
-                    .addAllBrokers(picture.brokers())
-                    .setHasQuorum(picture.hasQuorum())
-                    .setFeatureLevel(known.featureLevel().value())
-                    .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
-                    .addAllWarnings(ClusterWarnings.of(all, known.disabled()))
-                    .addAllWarnings(known.warnings())
-                    .addAllWarnings(BackupStatuses.warnings(picture.brokers()))
-                    .addAllWarnings(known.power().with(picture.brokers()))
-                    .build();
+    private record Summary(GetClusterStatusResponse response, List<ListedCondition> conditions) {}
+
+    private Summary summarize(Answer answer, List<BrokerStatus> statuses) {
+        List<BrokerStatus> all = new ArrayList<>(List.of(answer.own().shown()));
+        for (BrokerStatus status : statuses) {
+            boolean silent = !status.getError().isEmpty();
+            all.add(
+                    silent
+                            ? ReplicaStatusMapping.withContact(
+                                    status, answer.own().replica())
+                            : status);
         }
+        ClusterSummary picture = new ClusterSummary(all, standbys());
+        ReportedConditions reported = new ReportedConditions(picture.brokers());
+        List<Condition> ofGateways = reported.ofGateways();
+        List<Condition> derived =
+                ConditionList.unlessReported(derived(answer.known().conditions(), picture), ofGateways);
+        List<ListedCondition> conditions = list.update(
+                derived,
+                Stream.concat(ofGateways.stream(), reported.ofBrokers().stream())
+                        .toList(),
+                calls.clock().instant());
+        GetClusterStatusResponse.Builder response = GetClusterStatusResponse.newBuilder()
+                .setHeader(answer.header())
+                .setSiteId(facts.siteId())
+                .addAllBrokers(picture.brokers())
+                .setHasQuorum(picture.hasQuorum())
+                .setFeatureLevel(answer.known().featureLevel().value())
+                .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
+                .addAllWarnings(ConditionList.messages(ofGateways))
+                .addAllWarnings(Condition.texts(derived));
+        conditions.forEach(listed -> response.addConditions(ConditionMessages.toProto(listed)));
+        answer.known().address().toProto().ifPresent(response::setSharedAddress);
+        return new Summary(response.build(), conditions);
+    }
+
+    private static List<Condition> derived(StateConditions state, ClusterSummary picture) {
+        List<BrokerStatus> brokers = picture.brokers();
+        return Stream.of(
+                        ClusterWarnings.of(brokers, state.disabled()),
+                        state.found(),
+                        BackupStatuses.conditions(brokers),
+                        ConditionType.POWER.ofEach(state.power().with(brokers)),
+                        new ReportedConditions(brokers).faultTolerance(picture))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private CompletionStage<Own> own() {
@@ -202,6 +236,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
             Instant now = calls.clock().instant();
             replica.backups().ifPresent(backups -> shown.setBackups(BackupStatuses.toProto(backups, now)));
             sections.ifPresent(own -> own.addTo(shown));
+            calls.gatewayConditions().all().forEach(relayed -> shown.addConditions(ConditionMessages.toProto(relayed)));
             return new Own(status, shown.build());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -217,30 +252,9 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** Reads the site's settings from the state of the asked broker. */
-    private record Known(
-            FeatureLevel featureLevel,
-            List<String> disabled,
-            List<String> warnings,
-            PowerWarnings power,
-            SharedAddressStatus address) {
-
+    private record Known(FeatureLevel featureLevel, StateConditions conditions, SharedAddressStatus address) {
         static Known of(BrokerView view, LogTime now) {
-            return new Known(
-                    view.featureLevel(),
-                    view.brokers().stream()
-                            .filter(broker -> !broker.settings().enabled())
-                            .map(broker -> broker.id().value())
-                            .toList(),
-                    Stream.of(
-                                    HealthWarnings.of(view),
-                                    GatewayWarnings.of(view),
-                                    SecurityWarnings.of(view),
-                                    CredentialWarnings.of(view, now),
-                                    BackupStatuses.warnings(view))
-                            .flatMap(List::stream)
-                            .toList(),
-                    PowerWarnings.of(view),
-                    SharedAddressStatus.of(view));
+            return new Known(view.featureLevel(), StateConditions.of(view, now), SharedAddressStatus.of(view));
         }
     }
 

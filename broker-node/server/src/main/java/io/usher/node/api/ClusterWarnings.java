@@ -4,6 +4,8 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.node.api.call.ClockCheck;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ErrorReason;
 import java.time.Duration;
@@ -18,19 +20,21 @@ final class ClusterWarnings {
     private ClusterWarnings() {}
 
     /**
-     * Returns one sentence for each problem that needs an operator.
+     * Returns the problems that need an operator.
      *
      * @param disabled ids of the brokers that serve no clients
      */
-    static List<String> of(List<BrokerStatus> brokers, List<String> disabled) {
-        List<String> warnings = new ArrayList<>(clocks(brokers));
-        disabled.forEach(broker -> warnings.add("broker " + broker
-                + " is disabled and serves no clients; enable it with 'usher broker enable " + broker + "'"));
-        return warnings;
+    static List<Condition> of(List<BrokerStatus> brokers, List<String> disabled) {
+        List<Condition> found = new ArrayList<>(clocks(brokers));
+        disabled.forEach(broker -> found.add(ConditionType.BROKER_DISABLED.of(
+                "brokers/" + broker,
+                "broker " + broker + " is disabled and serves no clients; enable it with 'usher broker enable " + broker
+                        + "'")));
+        return found;
     }
 
     /** Compares with the median clock: of three brokers, the one that differs is wrong. */
-    private static List<String> clocks(List<BrokerStatus> brokers) {
+    private static List<Condition> clocks(List<BrokerStatus> brokers) {
         List<BrokerStatus> reporting = brokers.stream()
                 .filter(broker -> broker.getError().isEmpty() && broker.hasClockTime())
                 .toList();
@@ -42,8 +46,11 @@ final class ClusterWarnings {
         long median = shown.get((shown.size() - 1) / 2);
         return reporting.stream()
                 .filter(broker -> Math.abs(clock(broker) - median) > MAX_CLOCK_SKEW_MILLIS)
-                .map(broker -> "the clock of broker " + broker.getBroker() + " is " + apart(clock(broker) - median)
-                        + " of the others; synchronize it with NTP: leases, schedules and certificates depend on it")
+                .map(broker -> ConditionType.CLOCK.of(
+                        "brokers/" + broker.getBroker(),
+                        "the clock of broker " + broker.getBroker() + " is " + apart(clock(broker) - median)
+                                + " of the others; synchronize it with NTP:"
+                                + " leases, schedules and certificates depend on it"))
                 .toList();
     }
 

@@ -15,6 +15,8 @@ import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.node.api.health.HealthWarnings;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.NotificationMapping;
+import io.usher.node.condition.ListedCondition;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.Notification.Change;
 import io.usher.proto.v1.NotificationMessage;
 import java.time.Instant;
@@ -74,13 +76,35 @@ public final class NotificationMessages {
         return message(
                 isOver ? incident + "/over" : incident,
                 text,
-                io.usher.proto.v1.Notification.newBuilder()
-                        .setRule("no-primary")
-                        .setChange(isOver ? Change.CHANGE_RESOLVED : Change.CHANGE_RAISED)
-                        .setIncident(incident)
-                        .setEventTime(Timestamps.fromMillis(now.toEpochMilli()))
-                        .build(),
+                unlogged("no-primary", incident, isOver, now),
                 new ConditionNow(0, List.of(), List.of()));
+    }
+
+    /** Returns the message that conditions of one type have lasted, or are over. */
+    public Message ofConditions(List<ListedCondition> conditions, Instant raised, boolean isOver, Instant now) {
+        String rule = "conditions/" + conditions.get(0).type().id();
+        String incident = site + "/" + rule + "/" + broker + "/" + raised.toEpochMilli();
+        List<ListedCondition> named =
+                conditions.stream().limit(ConditionNow.MAX_NAMES).toList();
+        String text = named.stream()
+                .map(listed -> isOver ? listed.message().split("; ", 2)[0] : listed.message())
+                .collect(Collectors.joining(
+                        ". ", (isOver ? "Resolved in site " : "Problem in site ") + site + ": ", ""));
+        NotificationMessage.Builder message = NotificationMessage.newBuilder()
+                .setId(isOver ? incident + "/over" : incident)
+                .setText(text)
+                .setNotification(unlogged(rule, incident, isOver, isOver ? now : raised));
+        named.forEach(listed -> message.addConditions(ConditionMessages.toProto(listed)));
+        return message(message);
+    }
+
+    private static io.usher.proto.v1.Notification unlogged(String rule, String incident, boolean isOver, Instant time) {
+        return io.usher.proto.v1.Notification.newBuilder()
+                .setRule(rule)
+                .setChange(isOver ? Change.CHANGE_RESOLVED : Change.CHANGE_RAISED)
+                .setIncident(incident)
+                .setEventTime(Timestamps.fromMillis(time.toEpochMilli()))
+                .build();
     }
 
     /** Returns the message that tests a target. */
@@ -148,20 +172,22 @@ public final class NotificationMessages {
     }
 
     private Message message(String id, String text, io.usher.proto.v1.Notification sent, ConditionNow present) {
-        NotificationMessage message = NotificationMessage.newBuilder()
+        return message(NotificationMessage.newBuilder()
                 .setId(id)
                 .setText(text)
-                .setSite(site.value())
-                .setBroker(broker.value())
                 .addAllHosts(present.hosts().stream()
                         .map(host -> Names.of(host.id()))
                         .toList())
                 .addAllGateways(present.gateways().stream().map(Names::of).toList())
                 .setNotification(
-                        sent.toBuilder().clearDelivery().clearAttemptCount().clearProblem())
-                .build();
+                        sent.toBuilder().clearDelivery().clearAttemptCount().clearProblem()));
+    }
+
+    private Message message(NotificationMessage.Builder message) {
+        message.setSite(site.value()).setBroker(broker.value());
         try {
-            return new Message(id, text, JsonFormat.printer().print(message));
+            return new Message(
+                    message.getId(), message.getText(), JsonFormat.printer().print(message));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a notification could not be written as JSON", e);
         }

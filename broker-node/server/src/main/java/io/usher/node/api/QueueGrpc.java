@@ -87,10 +87,10 @@ public final class QueueGrpc extends QueueServiceGrpc.QueueServiceImplBase {
         Caller caller = Caller.current();
         boolean isClient = !ClientScope.givesUpAnybodysPlace(caller);
         if (isClient) {
-            calls.quotas()
+            call.refundIfUnavailable(calls.quotas()
                     .charge(
                             Quota.ASSIGNMENTS,
-                            call.names().user(caller.identity().user()));
+                            call.names().user(caller.identity().user())));
         }
         return call.read(
                         Freshness.LINEARIZABLE,

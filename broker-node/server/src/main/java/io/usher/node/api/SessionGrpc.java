@@ -67,9 +67,11 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
             AssignSession command =
                     SessionMapping.toCommand(ClientScope.of(request, call.names()), ClientAddress.current());
             AssignmentFormats forms = AssignmentFormats.of(request);
+            calls.heap().admit();
             // The name that an RDP client gives a gateway is not authenticated.
             if (!request.getSignInToken().isEmpty() || !Caller.current().asksForAnybody()) {
-                calls.quotas().charge(Quota.ASSIGNMENTS, call.names().user(command.user()));
+                call.refundIfUnavailable(
+                        calls.quotas().charge(Quota.ASSIGNMENTS, call.names().user(command.user())));
             }
             return SecondFactorGate.admit(calls, call, request, () -> submit(call, command, request.getRequestId()))
                     .thenCompose(committed -> committed.reply() instanceof Queued queued

@@ -92,10 +92,10 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             CreateSignIn full = command(call, request);
             // A password that has been changed must reach the access record.
             if (!full.passwordChanged()) {
-                calls.quotas()
+                call.refundIfUnavailable(calls.quotas()
                         .chargeSignIn(
                                 call.names().user(full.claims().user()),
-                                full.source().orElseThrow().clientAddress());
+                                full.source().orElseThrow().clientAddress()));
             }
             return call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
                     .thenCompose(level -> create(call, full.at(level.value())))

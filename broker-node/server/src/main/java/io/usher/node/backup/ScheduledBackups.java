@@ -133,6 +133,10 @@ public final class ScheduledBackups {
         synchronized (this) {
             isRunning = true;
         }
+        // On a full disk, a lower limit has to make room first. The limit is at least 1, so the latest stays.
+        writer.directory().prune(schedule.keep(), /* isExtra= */ false, now);
+        writer.directory().prune(schedule.keep(), /* isExtra= */ true, now);
+        refresh();
         Path file = writer.write(site.image(), schedule.passphrase(), now, /* isExtra= */ hasDaily);
         LOG.info("saved and verified the backup {}", file);
         writer.directory().prune(schedule.keep(), /* isExtra= */ hasDaily, now);

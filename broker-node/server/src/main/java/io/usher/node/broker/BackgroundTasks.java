@@ -19,10 +19,13 @@ final class BackgroundTasks {
 
     private BackgroundTasks() {}
 
-    static void begin(BrokerThreads threads, Replication replication, ServiceGate gate, Health health) {
+    static void begin(
+            BrokerThreads threads, Replication replication, ServiceGate gate, Health health, StallCheck stalls) {
 
         BrokerId self = replication.control().self();
-        threads.repeat(HEALTH_TICK, () -> tell(health, replication));
+        threads.repeat(StallCheck.TICK, stalls::tick);
+        threads.repeat(HEALTH_TICK, gate::endStalledStreams);
+        threads.repeat(HEALTH_TICK, () -> tell(health, replication, stalls));
         threads.repeat(HEALTH_TICK, () -> tell(gate, health, replication, self));
 
         VoterReconciler votes = new VoterReconciler(replication, replication.control(), System::nanoTime);
@@ -51,8 +54,8 @@ final class BackgroundTasks {
                 });
     }
 
-    private static void tell(Health health, Replication replication) {
-        health.canCommit(replication.primary().isPresent());
+    private static void tell(Health health, Replication replication, StallCheck stalls) {
+        health.canCommit(replication.primary().isPresent() && !stalls.isStalled());
         replication
                 .read(
                         Freshness.STALE,

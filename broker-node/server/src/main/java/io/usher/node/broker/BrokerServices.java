@@ -16,6 +16,7 @@ import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
 import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.agent.HostAccountProbe;
 import io.usher.node.api.agent.HostAccountRechecks;
 import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
@@ -23,7 +24,6 @@ import io.usher.node.api.agent.LogonGrpc;
 import io.usher.node.api.agent.ShadowGrpc;
 import io.usher.node.api.application.ApplicationGrpc;
 import io.usher.node.api.call.Calls;
-import io.usher.node.api.call.ClockCheck;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.enrollment.EnrollmentGrpc;
@@ -84,6 +84,8 @@ final class BrokerServices {
     private final BackupWiring backups;
     private final ConfigHooks configHooks = new ConfigHooks();
     private final BrokerSections sections;
+    private final NotificationWiring notifications;
+    private final StallCheck stalls;
 
     /** The parts that the services of a broker need. */
     record Foundation(
@@ -108,11 +110,13 @@ final class BrokerServices {
         this.sections = new BrokerSections(self(), configHooks, others());
         this.succession = new Succession(parts.replication(), parts.channels());
         this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
+        this.notifications = new NotificationWiring(parts, threads);
+        this.stalls = new StallCheck(parts.replication(), parts.replication()::appliedIndex, parts.replication()::disk);
     }
 
     /** Starts the services. Whatever they open is closed with the other parts of the broker. */
     void serve() throws IOException {
-        NotificationWiring.begin(parts, threads, sections);
+        notifications.begin(sections);
         Calls calls = new Calls(parts.replication(), headers(), settings.api());
         serve(
                 calls,
@@ -130,7 +134,7 @@ final class BrokerServices {
         AgentGrpc agents = agents(calls, notices);
         ClusterGrpc cluster = cluster(calls, others()).reporting(sections);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
-        ServiceGate gate = new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop));
+        ServiceGate gate = gate(agents, watches, waiting);
         PrimaryServices primary = primaryServices(calls, watches);
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
@@ -151,7 +155,7 @@ final class BrokerServices {
                 new SignInGrpc(calls, door),
                 enrollment(calls),
                 sharedAddress(calls),
-                gatewayConfig(calls, primary),
+                gatewayConfig(calls, primary, allAgents(calls, notices)),
                 rotation.forClients(),
                 FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
@@ -163,7 +167,12 @@ final class BrokerServices {
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = listen(services, agents, watches, waiting);
         tick(watches, waiting, gate, services.health());
-        monitor(services, server, calls.clocks());
+        monitor(services, server, calls, cluster);
+    }
+
+    private ServiceGate gate(AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting) {
+        return new ServiceGate(self(), agents::stop, List.of(watches::stop, waiting::stop))
+                .stalledIf(stalls::isStalled);
     }
 
     private PrimaryServices primaryServices(Calls calls, WatchStreams watches) {
@@ -184,12 +193,17 @@ final class BrokerServices {
     private void tick(WatchStreams watches, AssignmentWatches waiting, ServiceGate gate, Health health) {
         threads.repeat(settings.api().progressInterval(), watches::tellProgress);
         threads.repeat(AssignmentWatches.TICK, waiting::tick);
-        BackgroundTasks.begin(threads, parts.replication(), gate, health);
+        BackgroundTasks.begin(threads, parts.replication(), gate, health, stalls);
         succession.begin(threads);
     }
 
-    private void monitor(SiteServices services, ApiServer server, ClockCheck clocks) throws IOException {
-        open.add(new MonitoringWiring(parts.config(), parts.common().api(parts.config()), server, replica(), clocks)
+    private void monitor(SiteServices services, ApiServer server, Calls calls, ClusterGrpc cluster) throws IOException {
+        HeapUsage heap = new HeapUsage();
+        threads.repeat(HeapUsage.TICK, () -> calls.heap().sample(heap.livePercent()));
+        ConditionMonitor conditions = new ConditionMonitor(cluster::conditions);
+        threads.repeat(ConditionMonitor.TICK, conditions::tick);
+        notifications.alertOf(conditions::latest);
+        open.add(new MonitoringWiring(parts, server, replica(calls), conditions)
                 .begin(settings.server(), services, sections, threads));
     }
 
@@ -224,9 +238,9 @@ final class BrokerServices {
         return new EnrollmentGrpc(calls, tlsDirectory(), site, Clock.systemUTC());
     }
 
-    private GatewayConfigGrpc gatewayConfig(Calls calls, PrimaryServices primary) {
+    private GatewayConfigGrpc gatewayConfig(Calls calls, PrimaryServices primary, Supplier<List<BrokerAgents>> agents) {
         return SiteConfigWiring.forGateways(calls, parts, threads, primary.gatewayTests())
-                .addTo(configHooks);
+                .addTo(configHooks, new HostAccountProbe(agents)::run);
     }
 
     private SharedAddressGrpc sharedAddress(Calls calls) {
@@ -296,9 +310,16 @@ final class BrokerServices {
                 replication.group());
     }
 
-    private OwnReplica replica() {
-        return OwnReplica.of(parts.replication(), parts.belonging(), parts.arrivals(), parts.record(), parts.config())
-                .with(backups.backups());
+    private ServingReplica replica(Calls calls) {
+        Replication replication = parts.replication();
+        return new ServingReplica(
+                OwnReplica.of(replication, parts.belonging(), parts.arrivals(), parts.record(), parts.config())
+                        .with(backups.backups()),
+                calls.clocks(),
+                List.of(
+                        () -> stalls.conditions(replication.primary().isPresent()),
+                        calls.heap()::conditions,
+                        notifications::conditions));
     }
 
     private ClusterGrpc cluster(Calls calls, PeerStatuses others) throws IOException {
@@ -310,6 +331,6 @@ final class BrokerServices {
                 BuildVersion.text(),
                 Instant.now(),
                 parts.replication().group());
-        return new ClusterGrpc(calls, new ClockedReplica(replica(), calls.clocks()), others, facts, threads.disk());
+        return new ClusterGrpc(calls, replica(calls), others, facts, threads.disk());
     }
 }

@@ -4,6 +4,7 @@ import io.usher.node.peer.JoinLink;
 import io.usher.node.peer.JoinLink.Progress;
 import io.usher.node.replication.GroupMembers;
 import io.usher.node.replication.Peer;
+import io.usher.node.replication.ReplicaStatus.PeerContact;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.replication.storage.SiteOrigin;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class MembershipCheck {
     /** A silent broker may have returned with a different log, and must learn of this one before it does much. */
     private static boolean misses(Replication replication) {
         try {
-            return replication.missesAny();
+            return missesAny(replication);
         } catch (IOException e) {
             LOG.debug("replication has ended", e);
             return false;
@@ -110,5 +111,10 @@ final class MembershipCheck {
                 .map(why -> "this broker is waiting to be added, and cannot reach any broker of the site: " + why)
                 .orElse("this broker is waiting to be added: run 'usher broker add "
                         + replication.control().self() + "' on a broker of the site");
+    }
+
+    /** Whether this broker leads and has not heard another one of the group for a while. */
+    private static boolean missesAny(Replication replication) throws IOException {
+        return replication.leading() && replication.contacts().stream().anyMatch(PeerContact::isSilent);
     }
 }

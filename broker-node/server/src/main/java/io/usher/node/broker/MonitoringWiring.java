@@ -3,7 +3,6 @@ package io.usher.node.broker;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.access.Authorization;
-import io.usher.node.api.call.ClockCheck;
 import io.usher.node.api.server.ApiPort;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
@@ -14,8 +13,10 @@ import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetrics;
+import io.usher.node.http.ConditionMetrics;
 import io.usher.node.http.ConnectionMetrics;
 import io.usher.node.http.SiteMetricsPort;
+import io.usher.node.replication.raft.Replication;
 import io.usher.node.siteconfig.section.MonitoringSection;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.web.ClientCertificates;
@@ -30,21 +31,24 @@ final class MonitoringWiring {
     private final ServerConfig config;
     private final ApiPort clients;
     private final ApiServer server;
-    private final OwnReplica replica;
-    private final ClockCheck clocks;
+    private final Replication replication;
+    private final ServingReplica replica;
+    private final ConditionMonitor conditions;
 
     /**
      * Opens no port yet.
      *
-     * @param clients where clients and agents connect
-     * @param server takes their calls
+     * @param server takes the calls of clients and agents
      */
-    MonitoringWiring(ServerConfig config, ApiPort clients, ApiServer server, OwnReplica replica, ClockCheck clocks) {
-        this.clocks = clocks;
-        this.config = config;
-        this.clients = clients;
+    MonitoringWiring(
+            BrokerServices.Foundation parts, ApiServer server, ServingReplica replica, ConditionMonitor conditions)
+            throws IOException {
+        this.config = parts.config();
+        this.clients = parts.common().api(config);
         this.server = server;
+        this.replication = parts.replication();
         this.replica = replica;
+        this.conditions = conditions;
     }
 
     /** Opens the port of this broker's configuration, or else follows that of the site. */
@@ -59,7 +63,7 @@ final class MonitoringWiring {
         // An API without TLS is on loopback, and so is this port then.
         String host = config.api().listen().host();
         SiteMetricsPort port = new SiteMetricsPort(
-                replica.replication(),
+                replication,
                 number -> open(new Address(host, number), tls, services.health()),
                 sections,
                 threads.notices());
@@ -70,14 +74,15 @@ final class MonitoringWiring {
     private MonitoringPort open(Address listen, Optional<ClientCertificates> known, Health health) throws IOException {
         PrometheusRegistry registry = new PrometheusRegistry();
         registry.register(new ConnectionMetrics(clients::connections));
-        registry.register(new BackupMetrics(replica.backupState()));
+        registry.register(new BackupMetrics(() -> replica.backups().orElseThrow()));
+        registry.register(new ConditionMetrics(conditions::latest));
         registry.register(server.metrics());
-        replica.replication().registerMetrics(registry);
+        replication.registerMetrics(registry);
         registry.register(new BrokerMetrics(
                 new BrokerMetrics.Identity(new SiteId(config.siteId()), BuildVersion.text()),
-                replica.replication(),
-                new ClockedReplica(replica, clocks)::status,
-                clocks));
+                replication,
+                replica::status,
+                replica.clocks()));
         return MonitoringPort.open(
                 new InetSocketAddress(listen.host(), listen.port()),
                 known,

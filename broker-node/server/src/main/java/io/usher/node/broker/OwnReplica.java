@@ -5,6 +5,8 @@ import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.backup.BackupState;
 import io.usher.node.backup.ScheduledBackups;
 import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.feed.MissedArrivals;
 import io.usher.node.pki.AuthorityFiles;
 import io.usher.node.pki.AuthorityWarnings;
@@ -79,13 +81,22 @@ record OwnReplica(
     @Override
     public ReplicaStatus status() throws IOException {
         ReplicaStatus status = replication.status();
-        List<String> warnings = new ArrayList<>(status.warnings());
+        List<Condition> found = new ArrayList<>();
         if (replication.members().voters().isEmpty()) {
-            warnings.add(belonging.whyItWaits(replication));
+            found.add(ConditionType.MEMBERSHIP.of(belonging.whyItWaits(replication)));
         }
-        warnings.addAll(belonging.otherSites());
-        arrivals.warning().ifPresent(warnings::add);
-        record.warning().ifPresent(warnings::add);
+        found.addAll(ConditionType.MEMBERSHIP.ofEach(belonging.otherSites()));
+        arrivals.warning().map(ConditionType.HOST_NOT_REACHED::of).ifPresent(found::add);
+        record.warning().map(ConditionType.ACCESS_RECORD::of).ifPresent(found::add);
+        found.addAll(ConditionType.CERTIFICATE.ofEach(certificateWarnings()));
+        diskWarning(status.disk().free(), minimumFreeBytes)
+                .map(ConditionType.DISK_SPACE::of)
+                .ifPresent(found::add);
+        return status.plus(found);
+    }
+
+    private List<String> certificateWarnings() throws IOException {
+        List<String> warnings = new ArrayList<>();
         Instant now = Instant.now();
         Optional<String> ofAuthority =
                 authority.isPresent() ? AuthorityWarnings.of(authority.get(), now) : Optional.empty();
@@ -96,8 +107,7 @@ record OwnReplica(
             warnings.add("it does not have the keys of the site's CA yet, and gets them from another broker that has"
                     + " them; until then it issues no certificates");
         }
-        diskWarning(status.disk().free(), minimumFreeBytes).ifPresent(warnings::add);
-        return status.withWarnings(warnings);
+        return warnings;
     }
 
     /** A running broker stops only at a quarter of the space without which it does not start. */

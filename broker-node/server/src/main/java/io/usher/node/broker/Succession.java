@@ -5,9 +5,11 @@ import io.usher.node.peer.PeerProbes;
 import io.usher.node.primary.PreferredLead;
 import io.usher.node.primary.Reachability;
 import io.usher.node.primary.ReachableLead;
+import io.usher.node.primary.SlowPrimary;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
+import io.usher.node.replication.storage.DiskState;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -45,12 +47,19 @@ final class Succession {
     void begin(BrokerThreads threads) {
         threads.repeat(ReachableLead.TICK, new ReachableLead(replication, replication.control(), reachability)::tick);
         threads.repeat(BackgroundTasks.LEAD_TICK, preferred::tick);
+        SlowPrimary slow = new SlowPrimary(
+                replication,
+                replication.control(),
+                reachability,
+                probes::isReady,
+                () -> replication.disk() == DiskState.SLOW);
+        threads.repeat(SlowPrimary.TICK, slow::tick);
     }
 
     private CompletionStage<Boolean> isReady() {
         return replication
                 .read(Freshness.LINEARIZABLE, Deadline.after(READ_TIMEOUT), view -> true)
-                .handle((found, failure) -> failure == null && !isStopping);
+                .handle((found, failure) -> failure == null && !isStopping && replication.disk() == DiskState.FAST);
     }
 
     /** Hands over the leadership if this broker has it, and declines it from now on. Blocks for a limited time. */

@@ -82,6 +82,17 @@ final class MailDelivery {
     }
 
     List<Step> send(Message message) {
+        return run(Optional.of(message));
+    }
+
+    /** Takes all steps before the message, and returns the problem, if any. */
+    Optional<String> check() {
+        List<Step> steps = run(Optional.empty());
+        Step last = steps.get(steps.size() - 1);
+        return last.problem().map(problem -> "mail: " + last.title() + ": " + problem);
+    }
+
+    private List<Step> run(Optional<Message> message) {
         try (Socket socket = connect()) {
             // A read timeout would not stop a server that trickles its answers.
             CompletableFuture.delayedExecutor(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
@@ -117,7 +128,7 @@ final class MailDelivery {
         throw failure;
     }
 
-    private void converse(Socket socket, Message message) throws IOException, MessagingException {
+    private void converse(Socket socket, Optional<Message> message) throws IOException, MessagingException {
         Optional<TrustSource> trust =
                 values.find(MailSection.CA).map(pem -> new TrustSource.Inline(MailSection.CA.name(), pem));
         SSLSocketFactory tls = TrustSource.context(trust).getSocketFactory();
@@ -131,8 +142,10 @@ final class MailDelivery {
             if (values.isSet(MailSection.USER) && !transport.supportsExtension("AUTH")) {
                 throw new MessagingException("the server offers no authentication");
             }
-            enter(Stage.SEND);
-            submit(transport, new NotificationMail(session, values, message));
+            if (message.isPresent()) {
+                enter(Stage.SEND);
+                submit(transport, new NotificationMail(session, values, message.get()));
+            }
         } finally {
             close(transport);
         }

@@ -101,6 +101,7 @@ public final class PeerStatuses implements OtherBrokers {
                 .clearLastContact()
                 .clearSnapshotIndex()
                 .clearWarnings()
+                .clearConditions()
                 .addWarnings("it has the log of another site with the same id, and cannot take part in this one: stop"
                         + " it, and compare its 'peers' and its storage directory with those of the other brokers")
                 .build();

@@ -1,10 +1,12 @@
 package io.usher.node.replication;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.condition.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The replication status of this broker, as far as this broker knows; works without a quorum.
@@ -15,7 +17,7 @@ import java.util.OptionalLong;
  * @param snapshot index of the newest durable snapshot
  * @param peers the other brokers
  * @param disk space of the storage directory
- * @param warnings problems that the operator should correct, in words
+ * @param conditions problems that the operator should correct
  */
 public record ReplicaStatus(
         BrokerId self,
@@ -27,16 +29,22 @@ public record ReplicaStatus(
         OptionalLong snapshot,
         List<PeerContact> peers,
         DiskSpace disk,
-        List<String> warnings) {
+        List<Condition> conditions) {
 
     public ReplicaStatus {
         peers = List.copyOf(peers);
-        warnings = List.copyOf(warnings);
+        conditions = List.copyOf(conditions);
     }
 
-    /** The same, with other warnings. */
-    public ReplicaStatus withWarnings(List<String> other) {
-        return new ReplicaStatus(self, role, term, primary, committed, applied, snapshot, peers, disk, other);
+    /** The same, with further conditions. */
+    public ReplicaStatus plus(List<Condition> more) {
+        List<Condition> all = Stream.concat(conditions.stream(), more.stream()).toList();
+        return new ReplicaStatus(self, role, term, primary, committed, applied, snapshot, peers, disk, all);
+    }
+
+    /** The texts of the conditions. */
+    public List<String> warnings() {
+        return Condition.texts(conditions);
     }
 
     /** The Raft role of a broker. */

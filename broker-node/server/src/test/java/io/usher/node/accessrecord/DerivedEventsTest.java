@@ -2,6 +2,7 @@ package io.usher.node.accessrecord;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.ChallengeSignIn;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
@@ -13,6 +14,7 @@ import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RenewCertificate;
+import io.usher.core.command.ReportLogon;
 import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.SignOutUser;
@@ -26,6 +28,7 @@ import io.usher.core.model.factor.FactorAttempt;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.ActionTarget;
@@ -40,6 +43,7 @@ import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
+import io.usher.node.signin.PortalReason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -284,5 +288,24 @@ class DerivedEventsTest {
         assertThat(events())
                 .containsExactly(
                         "SIGN_IN anna directory", "SIGN_OUT anna", "SIGN_IN bert directory", "SIGN_OUT bert by-staff");
+    }
+
+    @Test
+    void aFailedLogonHasItsCauseAndCountsOnceThoughItIsReportedTwice() {
+        Answer.Granted granted = (Answer.Granted)
+                log.commit(SampleLog.launch("anna", "desktop", "192.0.2.1")).reply();
+        for (String reason : List.of("no_account", "host_closed")) {
+            log.commit(new ReportLogon(
+                    granted.session(),
+                    granted.fence(),
+                    LogonOutcome.NO_RESPONSE,
+                    PortalReason.toDetail(reason),
+                    Optional.empty()));
+        }
+
+        assertThat(events())
+                .containsExactly(
+                        "LAUNCH anna 192.0.2.1 desktop h1 new-session",
+                        "LOGON_FAILED anna 192.0.2.1 desktop h1 no-account");
     }
 }

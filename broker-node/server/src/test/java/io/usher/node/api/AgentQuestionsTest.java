@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
+import io.usher.node.api.agent.HostAccountProbe;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.proto.v1.Binding;
 import io.usher.proto.v1.BindingServiceGrpc;
 import io.usher.proto.v1.CheckPasswordRequest;
+import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
@@ -90,9 +92,29 @@ class AgentQuestionsTest {
         assertThat(ask(PASSWORD)).isNotDone();
     }
 
+    @Test
+    void theTestOfADirectoryLearnsThatAUserHasNoHomeFolder() {
+        register(true);
+
+        var results = new HostAccountProbe(() -> List.of(agents)).run(api.calls.open(), "vera");
+        agent.say(ConnectRequest.newBuilder()
+                .setAnswer(Answer.newBuilder()
+                        .setId(1)
+                        .setOutcome(Outcome.OUTCOME_DONE)
+                        .setPassword(CheckPasswordResponse.newBuilder().setLacksHome(true)))
+                .build());
+
+        var step = results.toCompletableFuture().join().get(0).getSteps(0);
+        assertThat(step.getWarning()).isTrue();
+        assertThat(step.getDetail()).contains("vera has no home folder", "mkhomedir");
+    }
+
     private void register(boolean checksPasswords) {
         ConnectRequest.Builder message = FakeAgent.registration(HOST.value(), "pools/office", "instance").toBuilder();
-        message.getRegisterBuilder().setPreparesLogons(true).setChecksPasswords(checksPasswords);
+        message.getRegisterBuilder()
+                .setPreparesLogons(true)
+                .setChecksPasswords(checksPasswords)
+                .setChecksAccounts(checksPasswords);
         agent.say(message.build());
     }
 

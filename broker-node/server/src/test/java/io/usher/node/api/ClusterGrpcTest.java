@@ -17,6 +17,7 @@ import io.usher.node.api.call.Headers;
 import io.usher.node.api.membership.BrokerFacts;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.replication.Deadline;
@@ -29,6 +30,7 @@ import io.usher.node.replication.ReplicaStatus.Role;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.StateDigestAt;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -38,6 +40,7 @@ import io.usher.proto.v1.GetClusterStatusResponse;
 import io.usher.proto.v1.GetStateDigestRequest;
 import io.usher.proto.v1.GetStateDigestResponse;
 import io.usher.proto.v1.SetLogTimeRequest;
+import io.usher.proto.v1.SiteCondition;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -195,6 +198,27 @@ class ClusterGrpcTest {
         assertThat(error.reason()).isEqualTo("CLOCKS_DIFFER");
     }
 
+    @Test
+    void listsTheConditionsOfGatewaysAndBrokersOnceEachAndTheWorstFirst() {
+        others.answers("b1", BrokerStatus.Role.ROLE_PRIMARY, 4, "b1", 110);
+        List<SiteCondition> down =
+                List.of(ConditionMessages.toProto(ConditionType.DIRECTORY_UNAVAILABLE.of("no directory; start it")));
+        calls.gatewayConditions().report("gateways/g1", down);
+        calls.gatewayConditions().report("gateways/g2", down);
+
+        GetClusterStatusResponse status = status();
+
+        assertThat(status.getConditionsList())
+                .extracting(SiteCondition::getType)
+                .containsSubsequence("directory-unavailable", "no-fault-tolerance", "broker-unreachable", "disk-space");
+        SiteCondition first = status.getConditions(0);
+        assertThat(first.getSubjectsList()).containsExactly("gateways/g1", "gateways/g2");
+        assertThat(first.getRemedy()).isEqualTo("start it");
+        assertThat(status.getWarningsList())
+                .as("for programs of earlier releases")
+                .contains("g1, g2: no directory; start it");
+    }
+
     private GetClusterStatusResponse status() {
         return cluster.getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
     }
@@ -220,7 +244,7 @@ class ClusterGrpcTest {
                     OptionalLong.of(50),
                     List.of(b1),
                     new DiskSpace(1_000, 2_000),
-                    List.of("mind the disk"));
+                    List.of(ConditionType.DISK_SPACE.of("mind the disk")));
         }
 
         @Override

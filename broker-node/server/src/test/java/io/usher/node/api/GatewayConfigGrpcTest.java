@@ -11,6 +11,7 @@ import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.gateway.GatewayWarnings;
+import io.usher.node.condition.Condition;
 import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.OidcSection;
@@ -104,7 +105,7 @@ class GatewayConfigGrpcTest {
 
     private List<String> warnings() {
         var read = api.calls.open().read(Freshness.STALE, GatewayWarnings::of);
-        return read.toCompletableFuture().join().value();
+        return Condition.texts(read.toCompletableFuture().join().value());
     }
 
     private CompletableFuture<List<SiteConfigTestResult>> run(Duration time) {

@@ -20,6 +20,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.health.HealthWarnings;
+import io.usher.node.condition.Condition;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AssignSessionRequest;
@@ -119,11 +120,25 @@ class HostHealthGrpcTest {
         assertThat(read(BrokerView::applied)).isEqualTo(committed);
         String warning =
                 "host a1 is unhealthy: /home is full; free space there, or repair the file system or its server";
-        assertThat(read(HealthWarnings::of)).containsExactly(warning);
+        assertThat(Condition.texts(read(HealthWarnings::of))).containsExactly(warning);
         assertThat(notification()).isEqualTo("unhealthy: 1 host of site test is unhealthy (a1); " + warning);
 
         say(Inventory.newBuilder().setEpoch(3).setHealth(HealthReport.getDefaultInstance()));
         assertThat(health().getState()).isEqualTo(HostHealth.State.STATE_RECOVERING);
+    }
+
+    @Test
+    void aHostThatIsNotSetUpIsUnhealthyAtEveryFeatureLevel() {
+        HealthReport.Builder report = HealthReport.newBuilder()
+                .addProblems(HealthProblem.newBuilder()
+                        .setCause(Cause.CAUSE_NOT_SET_UP)
+                        .setDetail("removed"));
+        say(Inventory.newBuilder().setEpoch(1).setHealth(report));
+        assertThat(health().getProblems(0).getCause()).isEqualTo(Cause.CAUSE_SESSION_MANAGER_DOWN);
+
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.MORE_CAUSES));
+        say(Inventory.newBuilder().setEpoch(2).setHealth(report));
+        assertThat(health().getProblems(0).getRemedy()).contains("usher host setup");
     }
 
     private String notification() {

@@ -15,6 +15,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.security.SecurityWarnings;
+import io.usher.node.condition.Condition;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AddHostRequest;
@@ -143,7 +144,7 @@ class HostIdentityTest {
     }
 
     private String warnings() {
-        return String.join("\n", view(SecurityWarnings::of));
+        return String.join("\n", Condition.texts(view(SecurityWarnings::of)));
     }
 
     private <T> T view(Function<BrokerView, T> query) {

@@ -10,6 +10,7 @@ import io.usher.core.model.broker.BrokerSettings;
 import io.usher.node.primary.PreferredLead;
 import io.usher.node.primary.Reachability;
 import io.usher.node.primary.ReachableLead;
+import io.usher.node.primary.SlowPrimary;
 import io.usher.node.replication.Peer;
 import io.usher.proto.v1.Broker;
 import io.usher.proto.v1.ListBrokersRequest;
@@ -124,6 +125,25 @@ class ReachableLeadTest {
         api.control.silent.clear();
         preferredWithReady("b3").resign();
         assertThat(primary()).isEqualTo("brokers/b3");
+    }
+
+    @Test
+    void aPrimaryWithASlowDiskHandsOverToABrokerWithAFastOne() {
+        slowWithReady("b3", false).tick();
+        slowWithReady("nobody", true).tick();
+        assertThat(primary()).isEqualTo("brokers/b1");
+
+        slowWithReady("b3", true).tick();
+        assertThat(primary()).isEqualTo("brokers/b3");
+    }
+
+    private SlowPrimary slowWithReady(String ready, boolean isSlow) {
+        return new SlowPrimary(
+                api.broker,
+                api.control,
+                reachability,
+                peer -> CompletableFuture.completedFuture(peer.id().value().equals(ready)),
+                () -> isSlow);
     }
 
     private PreferredLead preferredWithReady(String ready) {

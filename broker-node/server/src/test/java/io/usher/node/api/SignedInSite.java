@@ -213,6 +213,7 @@ abstract class SignedInSite {
         final Map<String, Answer> answers = new ConcurrentHashMap<>();
         final List<Question> questions = new CopyOnWriteArrayList<>();
         volatile int hostsOfEachPool = 1;
+        volatile boolean areAway;
 
         @Override
         public CompletionStage<List<PasswordHosts>> find(UserName user) {
@@ -231,7 +232,8 @@ abstract class SignedInSite {
         public CompletionStage<Optional<Answer>> ask(HostId host, Question question) {
             questions.add(question);
             return CompletableFuture.completedFuture(
-                    Optional.of(answers.getOrDefault(host.value(), outcome(Outcome.OUTCOME_DONE))));
+                    Optional.of(answers.getOrDefault(host.value(), outcome(Outcome.OUTCOME_DONE)))
+                            .filter(any -> !areAway));
         }
 
         @Override

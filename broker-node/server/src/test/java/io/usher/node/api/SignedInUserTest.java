@@ -179,4 +179,14 @@ class SignedInUserTest extends SignedInSite {
                         .setCertificateSha256(ByteString.fromHex(recorded))
                         .build());
     }
+
+    @Test
+    void retriesWhileTheSiteIsUnavailableUseNoQuota() {
+        PrepareLogonRequest.Builder request = logon("vera", "lab").setSignInTokenSha256(signIn("vera", "lab-1"));
+
+        agents.areAway = true;
+        for (int i = 0; i <= Quota.LOGONS.burst(); i++) {
+            assertThat(refusalOf(request)).isEqualTo("AGENT_UNAVAILABLE");
+        }
+    }
 }

@@ -14,6 +14,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.state.StateImage;
 import io.usher.node.api.backup.BackupStatuses;
+import io.usher.node.condition.Condition;
 import io.usher.node.config.Address;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.offline.OfflineBackups;
@@ -52,12 +53,13 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
 
     private Instant now = Instant.parse("2026-03-27T12:00:00Z");
     private String passphrase = "correct horse battery staple";
+    private int keep = 2;
     private Executor worker = Runnable::run;
     private Path directory = Path.of("");
 
     @Override
     public Optional<BackupSchedule> schedule() {
-        return Optional.of(new BackupSchedule(LocalTime.of(2, 30), ZoneId.of("Europe/Berlin"), 2, passphrase));
+        return Optional.of(new BackupSchedule(LocalTime.of(2, 30), ZoneId.of("Europe/Berlin"), keep, passphrase));
     }
 
     @Override
@@ -220,7 +222,7 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
                         .setBackups(BackupStatuses.toProto(states[index], now))
                         .build())
                 .toList();
-        return String.join("\n", BackupStatuses.warnings(brokers));
+        return String.join("\n", Condition.texts(BackupStatuses.conditions(brokers)));
     }
 
     /** Without a reserve the kernel refuses the write, as when another program fills the disk at the same moment. */
@@ -259,5 +261,17 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
         } finally {
             disk.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    void aLowerLimitMakesRoomOnAFullDiskAndKeepsTheLatest() throws IOException {
+        keep = 5;
+        elapse(startBroker(0), Duration.ofDays(3));
+
+        keep = 1;
+        now = now.plus(Duration.ofDays(1));
+        startBroker(Long.MAX_VALUE / 2);
+
+        assertThat(files()).containsExactly("0330T0030");
     }
 }

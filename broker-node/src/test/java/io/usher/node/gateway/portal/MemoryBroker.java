@@ -26,6 +26,7 @@ import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
 import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.agent.HostAccountProbe;
 import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.agent.LogonGrpc;
@@ -145,7 +146,8 @@ final class MemoryBroker implements AutoCloseable {
                         SampleAuthority.service(calls),
                         new LogonGrpc(calls, agents, authorization.signIns()),
                         new ShadowGrpc(calls, agents),
-                        new GatewayConfigGrpc(calls, store, new PendingTests()).addTo(hooks),
+                        new GatewayConfigGrpc(calls, store, new PendingTests())
+                                .addTo(hooks, new HostAccountProbe(List::of)::run),
                         new HostHealthGrpc(calls, agents),
                         new AgentGrpc(
                                 calls,

@@ -111,6 +111,19 @@ public final class OidcClient {
         return settings.tokens().issuer() + " " + settings.clientId();
     }
 
+    /** Fetches what every sign-in needs. Returns what is wrong, also if the provider has last rejected this client. */
+    public Optional<String> problem() {
+        try {
+            var unused = asking(() -> provider.keys(provider.discover()));
+        } catch (TokenException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+        return endpoints.isClientRejected()
+                ? Optional.of(
+                        "the provider rejects the client " + settings.clientId() + ", whose secret may have expired")
+                : Optional.empty();
+    }
+
     /**
      * Begins a sign-in.
      *

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds a provider's endpoints by discovery, and authenticates the client at the token endpoint. Blocks; thread-safe.
@@ -22,9 +23,12 @@ final class ProviderEndpoints {
     /** Anybody can begin a sign-in, and must not cause a request to the provider each time. */
     private static final Duration DISCOVERY_KEPT = Duration.ofMinutes(5);
 
+    private static final Pattern INVALID_CLIENT = Pattern.compile("\"error\"\\s*:\\s*\"invalid_client\"");
+
     private final OidcClientSettings settings;
     private final KeySource provider;
     private volatile Optional<Discovery> known = Optional.empty();
+    private volatile boolean isClientRejected;
 
     private record Discovery(Map<String, Object> document, long fetchedNanos) {}
 
@@ -55,7 +59,15 @@ final class ProviderEndpoints {
                 request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
             }
         }
-        return provider.post(request.build(), encoded(form));
+        KeySource.Answer answer = provider.post(request.build(), encoded(form));
+        isClientRejected =
+                answer.status() != 200 && INVALID_CLIENT.matcher(answer.body()).find();
+        return answer;
+    }
+
+    /** Whether the latest request for a token failed because of the client's id or secret. */
+    boolean isClientRejected() {
+        return isClientRejected;
     }
 
     URI required(String name) throws IOException, InterruptedException, ParseException {

@@ -291,4 +291,16 @@ class OidcClientTest {
                 .hasMessageContaining("cannot be reached");
         assertThat(started.signOut(Optional.empty(), BACK)).isEmpty();
     }
+
+    @Test
+    void tellsOfARejectedClientAndAProviderThatIsDown() throws Exception {
+        assertThat(gateway.problem()).isEmpty();
+
+        Files.writeString(provider.secretFile(), "outdated");
+        assertThatThrownBy(this::signIn).hasMessageContaining("invalid_client");
+        assertThat(gateway.problem()).get().asString().contains("rejects the client");
+
+        provider.close();
+        assertThat(gateway.problem()).get().asString().contains("cannot use the provider");
+    }
 }

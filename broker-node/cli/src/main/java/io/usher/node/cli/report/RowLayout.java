@@ -68,6 +68,7 @@ record RowLayout<T>(Function<T, String> name, List<Column<T>> table, List<Field<
         }
         table.add(number("LAUNCHES", AccessTotal::getLaunches));
         table.add(number("REFUSED", AccessTotal::getRefusedLaunches));
+        table.add(number("FAILED-LOGONS", AccessTotal::getFailedLogons));
         table.add(number("CONNECTIONS", AccessTotal::getConnections));
         table.add(Column.of(
                 "HOURS",

@@ -75,7 +75,7 @@ public final class UserCommand extends CommandGroup {
     @Command(
             name = "problems",
             description = {
-                "Show why a user cannot sign in.",
+                "Show why a user cannot sign in or log on.",
                 "Lists the failed and unfinished attempts since the latest sign-in, the newest first, within 7 days."
             },
             footer = "  usher user problems alice")

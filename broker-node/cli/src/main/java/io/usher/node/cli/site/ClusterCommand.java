@@ -15,8 +15,11 @@ import io.usher.proto.v1.GetBrokerStatusRequest;
 import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.proto.v1.GetClusterStatusRequest;
 import io.usher.proto.v1.GetClusterStatusResponse;
+import io.usher.proto.v1.SiteCondition;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -53,18 +56,29 @@ public final class ClusterCommand extends CommandGroup {
             return response.getHasQuorum() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
         }
 
-        /**
-         * Warnings of brokers, each once with the names of its brokers, since all brokers report the same about their
-         * site.
-         */
-        private static Map<String, String> ofBrokers(GetClusterStatusResponse response) {
-            Map<String, String> tellers = new LinkedHashMap<>();
+        private static List<String> warnings(GetClusterStatusResponse response) {
+            return response.getConditionsCount() == 0
+                    ? warningsOfEarlierRelease(response)
+                    : response.getConditionsList().stream()
+                            .map(SiteCondition::getMessage)
+                            .toList();
+        }
+
+        /** All brokers report the same about their site, so each text stands once with the names of its brokers. */
+        private static List<String> warningsOfEarlierRelease(GetClusterStatusResponse response) {
+            List<String> warnings = new ArrayList<>();
+            Map<String, String> reporters = new LinkedHashMap<>();
             for (BrokerStatus status : response.getBrokersList()) {
+                if (!status.getError().isEmpty()) {
+                    warnings.add(status.getBroker() + ": " + status.getError());
+                }
                 status.getWarningsList()
                         .forEach(warning ->
-                                tellers.merge(warning, status.getBroker(), (others, one) -> others + ", " + one));
+                                reporters.merge(warning, status.getBroker(), (others, one) -> others + ", " + one));
             }
-            return tellers;
+            warnings.addAll(response.getWarningsList());
+            reporters.forEach((warning, brokers) -> warnings.add(brokers + ": " + warning));
+            return warnings;
         }
 
         private void remarks(GetClusterStatusResponse response, Printer printer) {
@@ -74,13 +88,7 @@ public final class ClusterCommand extends CommandGroup {
                     printer.line(SharedAddressCommands.describe(response.getSharedAddress()));
                 }
                 UnfinishedUpgradeNote.of(response).ifPresent(printer::line);
-                for (BrokerStatus status : response.getBrokersList()) {
-                    if (!status.getError().isEmpty()) {
-                        err.println("warning: " + status.getBroker() + ": " + status.getError());
-                    }
-                }
-                response.getWarningsList().forEach(warning -> err.println("warning: " + warning));
-                ofBrokers(response).forEach((warning, brokers) -> err.println("warning: " + brokers + ": " + warning));
+                warnings(response).forEach(warning -> err.println("warning: " + warning));
             }
             if (!response.getHasQuorum()) {
                 err.println("error: the site has no quorum; no majority of its voting brokers follows one"

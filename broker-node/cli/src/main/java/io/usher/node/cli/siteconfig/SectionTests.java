@@ -107,7 +107,8 @@ public final class SectionTests {
             Cell machine = Cell.of(result.getMachine());
             Cell ok = new Cell("ok", Cell.Tone.GOOD);
             for (SiteConfigTestResult.Step step : result.getStepsList()) {
-                Cell verdict = step.getFailed() ? new Cell("FAILED", Cell.Tone.BAD) : ok;
+                Cell passed = step.getWarning() ? new Cell("warning", Cell.Tone.ATTENTION) : ok;
+                Cell verdict = step.getFailed() ? new Cell("FAILED", Cell.Tone.BAD) : passed;
                 table.add(List.of(machine, Cell.of(step.getTitle()), verdict, Cell.of(step.getDetail())));
             }
             if (!result.getUser().isEmpty()) {

@@ -27,6 +27,7 @@ public final class SiteSections {
         // Notifications
         all.add(new MailSection());
         all.add(new WebhookSection());
+        all.add(new NotificationsSection());
         all.add(new MonitoringSection());
 
         // Backups

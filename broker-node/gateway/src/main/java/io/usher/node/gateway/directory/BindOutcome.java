@@ -42,6 +42,12 @@ enum BindOutcome {
                 : REFUSED;
     }
 
+    /** OpenLDAP tells this only if it is configured to. */
+    static boolean isLocked(LDAPResult result) throws LDAPException {
+        var policy = DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result);
+        return policy != null && policy.getErrorType() == DraftBeheraLDAPPasswordPolicy10ErrorType.ACCOUNT_LOCKED;
+    }
+
     /** The change takes another bind, so the last one that an expired password is allowed has to sign the user in. */
     private static boolean hasGraceLeft(DraftBeheraLDAPPasswordPolicy10ResponseControl policy) {
         return policy.getWarningType() == DraftBeheraLDAPPasswordPolicy10WarningType.GRACE_LOGINS_REMAINING

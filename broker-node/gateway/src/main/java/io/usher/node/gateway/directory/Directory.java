@@ -3,6 +3,8 @@ package io.usher.node.gateway.directory;
 import com.google.common.base.Throwables;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.tls.TrustSource;
 import io.usher.node.wire.Sockets;
 import java.io.IOException;
@@ -63,7 +65,7 @@ public final class Directory implements AutoCloseable {
      * @param user as typed: {@code vera}, {@code CORP\vera} or {@code vera@corp.example}
      * @param newPassword replaces the password if that is right and has expired; empty for none
      * @param found gets the account's own name before its password is tried, if the directory tells it
-     * @return empty for a wrong name or password, and for an account that is locked or has expired
+     * @return empty for a wrong name or password, and for a locked account unless the server tells the two apart
      * @throws ExpiredPasswordException if the password is right, but has to be changed
      * @throws DirectoryException if no server responds, the account is restricted, or it has too many groups
      */
@@ -108,6 +110,32 @@ public final class Directory implements AutoCloseable {
     /** Whether {@link #checkAgain} works without the user's password. */
     public boolean hasSearchAccount() {
         return settings.access() instanceof DirectorySettings.SearchAccount;
+    }
+
+    /** Connects to each server as a sign-in would, and returns what fails. Binds only as the search account. */
+    public List<Condition> problems() {
+        List<String> failures = new ArrayList<>();
+        for (URI server : settings.servers()) {
+            try {
+                ask(server, connection -> {
+                    new PasswordCheck(settings, connection, "").bindSearchAccount();
+                    return Optional.empty();
+                });
+            } catch (LDAPException e) {
+                failures.add(server + " fails with " + reason(e).replace("; ", ", "));
+            } catch (DirectoryException | ExpiredPasswordException e) {
+                // The other servers would say the same, and each wrong password counts towards a lockout.
+                return List.of(ConditionType.DIRECTORY_ACCOUNT_REJECTED.of(String.valueOf(e.getMessage())));
+            }
+        }
+        String remedy = "check the server, and run 'usher site config test sign-in.directory'";
+        if (failures.size() == settings.servers().size()) {
+            String cause = "the directory is unavailable, so its users cannot sign in: " + String.join(", ", failures);
+            return List.of(ConditionType.DIRECTORY_UNAVAILABLE.of(Condition.text(cause, remedy)));
+        }
+        return ConditionType.DIRECTORY_SERVER_DOWN.ofEach(failures.stream()
+                .map(cause -> Condition.text("the directory server " + cause, remedy))
+                .toList());
     }
 
     /** What is asked of one server. */

@@ -8,7 +8,10 @@ public enum Restriction {
     /** Unlike the others, this may be the answer to a wrong password too. */
     ACCOUNT("52f", "the account is restricted; members of Protected Users cannot bind with a password"),
     HOURS("530", "the account is outside its logon hours"),
-    WORKSTATION("531", "the account's \"Log On To\" list lacks the domain controller");
+    WORKSTATION("531", "the account's \"Log On To\" list lacks the domain controller"),
+    DISABLED("533", "the account is disabled"),
+    EXPIRED("701", "the account has expired"),
+    LOCKED("775", "the account is locked");
 
     private final String code;
     private final String cause;

@@ -142,6 +142,9 @@ final class ServerConnection implements AutoCloseable {
                 throw new DirectoryException(printable(name), restriction.get());
             }
             if (REFUSALS.contains(e.getResultCode())) {
+                if (BindOutcome.isLocked(e.toLDAPResult())) {
+                    throw new DirectoryException(printable(name), Restriction.LOCKED);
+                }
                 return BindOutcome.of(e.toLDAPResult());
             }
             throw e;

@@ -5,6 +5,7 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.rdp.HostEnding;
+import io.usher.node.signin.PortalReason;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.LogonOutcome;
@@ -40,7 +41,7 @@ record AgentlessSeat(SiteClient brokers, LogonReports reports, Exchange exchange
 
     Future<?> hostEnded(HostEnding ending) {
         return switch (ending.kind()) {
-            case REFUSED -> refused(ending.detail());
+            case REFUSED -> refused(PortalReason.toDetail(ending.reason(), ending.detail()));
             case LOGGED_OFF -> free();
             case DISCONNECTED -> Future.succeededFuture();
         };

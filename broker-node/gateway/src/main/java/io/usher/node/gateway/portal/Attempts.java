@@ -12,6 +12,7 @@ import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.signin.AttemptLimits;
 import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
+import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.vertx.core.Future;
@@ -47,13 +48,13 @@ final class Attempts {
     Future<PasswordVerdict> checked(Exchange exchange, Attempt attempt, PasswordVerdict verdict) {
         own.finish(
                 attempt.id(), verdict.isWrong(), Optional.of(verdict.account()).filter(account -> !account.isEmpty()));
-        return finish(exchange, attempt.id(), verdict.outcome(), verdict.account())
+        return finish(exchange, attempt.id(), verdict.outcome(), verdict.account(), verdict.problem())
                 .map(verdict);
     }
 
     /** Reports a sign-in at the provider that has failed. */
     Future<Void> failedAtProvider(Exchange exchange, Outcome outcome) {
-        return finish(exchange, UUID.randomUUID().toString(), outcome, "");
+        return finish(exchange, UUID.randomUUID().toString(), outcome, "", AccountProblem.ACCOUNT_PROBLEM_UNSPECIFIED);
     }
 
     private Future<Attempt> ask(Exchange exchange, String id, String user) {
@@ -75,11 +76,12 @@ final class Attempts {
     }
 
     /** An attempt whose outcome does not arrive stays counted, which is no reason to refuse the right password. */
-    private Future<Void> finish(Exchange exchange, String id, Outcome outcome, String account) {
+    private Future<Void> finish(Exchange exchange, String id, Outcome outcome, String account, AccountProblem problem) {
         FinishSignInAttemptRequest request = FinishSignInAttemptRequest.newBuilder()
                 .setAttemptId(id)
                 .setOutcome(outcome)
                 .setAccount(account)
+                .setAccountProblem(problem)
                 .setClientAddress(ClientAddresses.text(exchange.client()))
                 .build();
         return exchange.after(brokers.callAsync(SignInAttemptServiceGrpc.getFinishSignInAttemptMethod(), request))

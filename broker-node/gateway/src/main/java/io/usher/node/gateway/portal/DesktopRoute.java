@@ -149,6 +149,10 @@ record DesktopRoute(
                 throw new PortalException(
                         409, "no_account", "the host of " + launch.session() + " has no account for its user");
             }
+            if (host.getLacksHome()) {
+                throw new PortalException(
+                        409, "no_home", "the host of " + launch.session() + " has no home folder for its user");
+            }
             String typed = host.getPasswordRefused() ? "" : visitor.secrets().password();
             int keyboard = exchange.context().queryParam("keyboard").stream()
                     .findFirst()

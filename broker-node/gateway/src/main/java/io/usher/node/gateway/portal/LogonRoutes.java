@@ -5,6 +5,7 @@ import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.signin.PortalReason;
 import io.usher.proto.v1.HealthProblem;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.Resource;
@@ -13,14 +14,12 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /**
  * Takes a page's report on a logon. What counts for or against the host is taken from the session, so a false report
  * affects only its own user. Thread-safe.
  */
 record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
-    private static final Pattern REASON = Pattern.compile("[a-z_]{1,40}");
 
     void addTo(Router router, SignInCookies cookies) {
         router.post("/api/logon-failed").handler(Replies.json(cookies.required(this::failed)));
@@ -33,7 +32,7 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
     private Future<JsonObject> failed(Exchange exchange, Visitor visitor) {
         Launch launch = Launch.open(visitor, exchange.text("launch"));
         String reason = exchange.text("reason");
-        if (!REASON.matcher(reason).matches()) {
+        if (!PortalReason.isValid(reason)) {
             throw PortalException.malformed("an error code in the field reason");
         }
         return LaunchState.session(launch, exchange, brokers).compose(found -> {
@@ -42,10 +41,12 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
             }
             return outcome(exchange, visitor, launch, found.get())
                     .compose(outcome -> exchange.after(
-                            reports.failed(launch.session(), launch.fence(), outcome, "the portal reported " + reason)))
+                            reports.failed(launch.session(), launch.fence(), outcome, PortalReason.toDetail(reason))))
                     .map(response -> new JsonObject()
                             .put("released", response.getReleased())
                             .put("denied", response.getDenied())
+                            .put("lastHost", response.getLastHost())
+                            .put("host", Catalog.id(found.get().getHost()))
                             .put("started", LaunchState.hasStarted(found.get()))
                             .put("cause", cause(response.getCause())));
         });
@@ -78,7 +79,7 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
             case CAUSE_UNTRUSTED_IDENTITY -> "host_certificate";
             case CAUSE_DISK -> "host_disk";
             case CAUSE_UNREACHABLE -> "host_unreachable";
-            case CAUSE_PROGRAM, CAUSE_LOGONS_FAILING, UNRECOGNIZED -> "host_unhealthy";
+            case CAUSE_PROGRAM, CAUSE_NOT_SET_UP, CAUSE_LOGONS_FAILING, UNRECOGNIZED -> "host_unhealthy";
         };
     }
 

@@ -5,6 +5,7 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
 import io.usher.node.gateway.directory.ExpiredPasswordException;
+import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.site.SignInMethods;
@@ -100,6 +101,9 @@ final class PasswordChecks {
                     .addAllGroups(host.getGroupsList())
                     .setHost(host.getHost())
                     .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT));
+        }
+        if (host.getAccountLocked()) {
+            return PasswordVerdict.restricted(host.getAccount(), Restriction.LOCKED);
         }
         return host.getPasswordExpired()
                 ? PasswordVerdict.expired(

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;
@@ -14,12 +15,17 @@ import java.util.Optional;
  * @param account the account that the typed name means; empty unless it is known to exist
  * @param person who may be signed in, or else the error for the browser
  * @param changeableBy where the user can replace the password, if it is right and has expired
+ * @param problem why the account was refused, for the help desk only
  */
 record PasswordVerdict(
-        Outcome outcome, String account, Future<SignIn.Builder> person, Optional<SignIn.Method> changeableBy) {
+        Outcome outcome,
+        String account,
+        Future<SignIn.Builder> person,
+        Optional<SignIn.Method> changeableBy,
+        AccountProblem problem) {
 
     private PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> person) {
-        this(outcome, account, person, Optional.empty());
+        this(outcome, account, person, Optional.empty(), AccountProblem.ACCOUNT_PROBLEM_UNSPECIFIED);
     }
 
     static PasswordVerdict accepted(SignIn.Builder person) {
@@ -34,13 +40,18 @@ record PasswordVerdict(
     /** Counts as a guess, since the answer may confirm the password. */
     static PasswordVerdict restricted(String account, Restriction restriction) {
         PortalException answer = switch (restriction) {
-            // Otherwise a caller without a password could find out which accounts are privileged.
-            case ACCOUNT -> PortalException.wrongPassword();
+            // Otherwise a caller without a password could find out which accounts exist or are privileged.
+            case ACCOUNT, DISABLED, EXPIRED, LOCKED -> PortalException.wrongPassword();
             case HOURS -> new PortalException(403, "outside_logon_hours", "the account is outside its logon hours");
             case WORKSTATION ->
                 new PortalException(403, "windows_workstation_denied", "the \"Log On To\" list forbids it");
         };
-        return new PasswordVerdict(Outcome.OUTCOME_WRONG_PASSWORD, account, Future.failedFuture(answer));
+        AccountProblem problem = switch (restriction) {
+            case ACCOUNT, HOURS, WORKSTATION -> AccountProblem.ACCOUNT_PROBLEM_RESTRICTED;
+            case DISABLED, EXPIRED, LOCKED -> AccountProblem.ACCOUNT_PROBLEM_LOCKED;
+        };
+        return new PasswordVerdict(
+                Outcome.OUTCOME_WRONG_PASSWORD, account, Future.failedFuture(answer), Optional.empty(), problem);
     }
 
     /** @param refusal why the new password was not taken, for the user; empty if there was none */
@@ -57,7 +68,8 @@ record PasswordVerdict(
                 Outcome.OUTCOME_PASSWORD_EXPIRED,
                 account,
                 Future.failedFuture(answer),
-                isChangeable ? Optional.of(method) : Optional.empty());
+                isChangeable ? Optional.of(method) : Optional.empty(),
+                AccountProblem.ACCOUNT_PROBLEM_UNSPECIFIED);
     }
 
     static PasswordVerdict unavailable(Throwable cause) {
@@ -72,6 +84,11 @@ record PasswordVerdict(
     PasswordVerdict followedBy(PasswordVerdict next) {
         return next.outcome == Outcome.OUTCOME_ACCEPTED || next.outcome == Outcome.OUTCOME_PASSWORD_EXPIRED
                 ? next
-                : new PasswordVerdict(outcome, account.isEmpty() ? next.account : account, next.person);
+                : new PasswordVerdict(
+                        outcome,
+                        account.isEmpty() ? next.account : account,
+                        next.person,
+                        Optional.empty(),
+                        problem == AccountProblem.ACCOUNT_PROBLEM_UNSPECIFIED ? next.problem : problem);
     }
 }

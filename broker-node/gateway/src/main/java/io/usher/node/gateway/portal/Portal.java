@@ -11,6 +11,7 @@ import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.tunnel.TunnelLimits;
 import io.usher.node.gateway.portal.tunnel.Tunnels;
 import io.usher.node.gateway.site.PortalSettings;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.process.WarmUp;
 import io.usher.node.web.ConnectionTimeouts;
@@ -194,6 +195,11 @@ public final class Portal implements AutoCloseable {
      * Returns the socket for connections to an address, each with a header of the PROXY protocol. The shared address
      * has its own, because a client that connects to an IP address sends no name by which to choose the certificate.
      */
+    /** Returns how users can sign in at present. */
+    public SignInMethods methods() {
+        return settings.methods();
+    }
+
     public Path socket(InetAddress destination) {
         return tls.isPresent() && tls.get().isShared(destination) ? sharedSocket() : socket;
     }

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.process;
 
+import com.google.common.base.Ticker;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
@@ -19,6 +20,8 @@ import io.usher.node.gateway.portal.Portal;
 import io.usher.node.gateway.portal.SocketDirectory;
 import io.usher.node.gateway.site.AgentlessFollower;
 import io.usher.node.gateway.site.BypassWarning;
+import io.usher.node.gateway.site.SignInChecks;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
@@ -158,7 +161,9 @@ public final class GatewayProcess implements AutoCloseable {
 
     private void report(GatewayConfig config, VirtualIp virtualIp) {
         reports = Optional.of(new GatewayReports(
-                client, new GatewayDescription(config, BuildVersion.text(), virtualIp, site, trusted)));
+                client,
+                new GatewayDescription(config, BuildVersion.text(), virtualIp, site, trusted),
+                new SignInChecks(() -> portal.map(Portal::methods).orElse(SignInMethods.NONE), Ticker.systemTicker())));
     }
 
     private Router router(String resource, GatewayConfig config) {

@@ -5,6 +5,9 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.Gateway;
+import io.usher.node.condition.Condition;
+import io.usher.node.gateway.site.SignInChecks;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.GatewaySectionStatus;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.RegisterGatewayRequest;
@@ -15,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +34,7 @@ final class GatewayReports implements AutoCloseable {
 
     private final SiteClient client;
     private final GatewayDescription description;
+    private final SignInChecks checks;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
             .setNameFormat("gateway-reports")
             .setDaemon(true)
@@ -38,8 +43,11 @@ final class GatewayReports implements AutoCloseable {
     private volatile boolean isFailing;
     private State reportedState = State.STATE_NONE;
     private List<GatewaySectionStatus> reportedSections;
+    private List<Condition> reportedConditions = List.of();
 
-    GatewayReports(SiteClient client, GatewayDescription description) {
+    GatewayReports(SiteClient client, GatewayDescription description, SignInChecks checks) {
+        this.checks = checks;
+        checks.start();
         this.client = client;
         this.description = description;
         this.reportedSections = description.sections();
@@ -48,15 +56,24 @@ final class GatewayReports implements AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(this::reportChange, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** A move of the virtual IP, or a setting that fails, is reported without waiting for the next interval. */
+    /**
+     * A move of the virtual IP, a setting that fails, or a condition is reported without waiting for the next interval.
+     */
     private void reportChange() {
         State state = description.virtualIp().state();
         List<GatewaySectionStatus> sections = description.site().statuses();
-        if (state != reportedState || !sections.equals(reportedSections)) {
+        List<Condition> conditions = conditions();
+        if (state != reportedState || !sections.equals(reportedSections) || !conditions.equals(reportedConditions)) {
+            reportedConditions = conditions;
             reportedSections = sections;
             reportedState = state;
             report(false, INTERVAL);
         }
+    }
+
+    private List<Condition> conditions() {
+        return Stream.concat(checks.conditions().stream(), description.virtualIp().fault().stream())
+                .toList();
     }
 
     private void report(boolean stopping, Duration timeout) {
@@ -64,6 +81,10 @@ final class GatewayReports implements AutoCloseable {
             RegisterGatewayRequest request = RegisterGatewayRequest.newBuilder()
                     .setGateway(description.read())
                     .setStopping(stopping)
+                    .addAllConditions(conditions().stream()
+                            .filter(any -> !stopping)
+                            .map(ConditionMessages::toProto)
+                            .toList())
                     .build();
             client.call(GatewayServiceGrpc.getRegisterGatewayMethod(), request, timeout);
             isFailing = false;
@@ -83,6 +104,7 @@ final class GatewayReports implements AutoCloseable {
     @Override
     public void close() {
         repeated.cancel(false);
+        checks.close();
         // A report that is still under way would mark the gateway as up again.
         boolean isIdle = MoreExecutors.shutdownAndAwaitTermination(timer, LAST_REPORT_TIMEOUT);
         if (isIdle && !isFailing) {

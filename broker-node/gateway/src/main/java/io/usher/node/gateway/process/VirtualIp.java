@@ -4,6 +4,8 @@ import com.google.common.base.Stopwatch;
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.util.Durations;
 import io.usher.core.model.gateway.GatewayProfile;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.files.AtomicFile;
 import io.usher.node.wire.Subnet;
 import io.usher.proto.v1.SharedAddress;
@@ -31,6 +33,7 @@ final class VirtualIp {
     private final Optional<Path> directory;
     private final boolean listensEverywhere;
     private Optional<InetAddress> address = Optional.empty();
+    private String device = "";
     private final Stopwatch held = Stopwatch.createUnstarted();
 
     /** @param directory the runtime directory; empty if systemd does not run the gateway */
@@ -47,15 +50,13 @@ final class VirtualIp {
                         .findFirst()
                 : Optional.empty();
         address = subnet.map(own -> InetAddresses.forString(wanted.getVirtualIp()));
+        device = subnet.map(Subnet::device).orElse("");
         if (directory.isEmpty()) {
             return;
         }
         Path request = directory.get().resolve("virtual-ip");
         if (subnet.isPresent()) {
-            write(
-                    request,
-                    wanted.getVirtualIp() + " " + wanted.getRouterId() + " "
-                            + subnet.get().device() + "\n");
+            write(request, wanted.getVirtualIp() + " " + wanted.getRouterId() + " " + device + "\n");
         } else {
             Files.deleteIfExists(request);
         }
@@ -87,14 +88,32 @@ final class VirtualIp {
         if (holds) {
             return State.STATE_HOLDER;
         }
-        return directory
-                        .filter(own -> own.resolveSibling("usher-virtual-ip/vrrp.pid")
-                                        .toFile()
-                                        .length()
-                                > 0)
-                        .isPresent()
-                ? State.STATE_STANDBY
-                : State.STATE_FAILED;
+        boolean isRunning = !keepalived("vrrp.pid").isEmpty();
+        return isRunning && fault().isEmpty() ? State.STATE_STANDBY : State.STATE_FAILED;
+    }
+
+    /** keepalived goes on running while it cannot use the interface. */
+    synchronized Optional<Condition> fault() {
+        if (address.isEmpty() || !keepalived("state").equals("FAULT")) {
+            return Optional.empty();
+        }
+        return Optional.of(ConditionType.KEEPALIVED.of("cannot take the virtual IP: keepalived is in state FAULT on "
+                + device + "; check the link of that interface, or see 'journalctl -u usher-virtual-ip'"));
+    }
+
+    /** Reads a file of the service that runs keepalived; empty if there is none. */
+    private String keepalived(String name) {
+        if (directory.isEmpty()) {
+            return "";
+        }
+        try {
+            return Files.readString(
+                            directory.get().resolveSibling("usher-virtual-ip").resolve(name))
+                    .strip();
+        } catch (IOException e) {
+            LOG.debug("cannot read keepalived's {}: {}", name, e.toString());
+            return "";
+        }
     }
 
     private static boolean isLocal(InetAddress address) {

@@ -281,4 +281,24 @@ class DirectoryTest {
                 .as("vera@corp.example is a name of otto")
                 .isEmpty();
     }
+
+    @Test
+    void tellsALockedAccountFromAWrongPassword() throws Exception {
+        InMemoryOperationInterceptor locked = new InMemoryOperationInterceptor() {
+            @Override
+            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) throws LDAPException {
+                if (bind.getRequest().getBindDN().startsWith("uid=")) {
+                    String diagnostic = "80090308: LdapErr: DSID-0C09044E, data 775, v4563";
+                    throw new LDAPException(ResultCode.INVALID_CREDENTIALS, diagnostic);
+                }
+            }
+        };
+        server.close();
+        server = new TestDirectory(HOST, TestCertificate.of(HOST, folder), locked).user("vera", "right");
+
+        assertThatThrownBy(() -> check("vera", "right"))
+                .isInstanceOfSatisfying(
+                        DirectoryException.class,
+                        e -> assertThat(e.restriction()).contains(Restriction.LOCKED));
+    }
 }

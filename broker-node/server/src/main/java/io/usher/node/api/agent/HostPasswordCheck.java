@@ -206,6 +206,6 @@ final class HostPasswordCheck {
                         .addAllGroups(
                                 reply.getGroupsList().stream().limit(MAX_GROUPS).toList())
                         .build()
-                : refusal;
+                : refusal.toBuilder().setAccountLocked(reply.getAccountLocked()).build();
     }
 }

@@ -161,10 +161,10 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                             throw ApiException.of(
                                     ErrorReason.ERROR_REASON_SESSION_NOT_FOUND, new Detail("session", id.toString()));
                         }
-                        calls.quotas()
+                        call.refundIfUnavailable(calls.quotas()
                                 .charge(
                                         Quota.LOG_OFFS,
-                                        call.names().user(own.value().get().user()));
+                                        call.names().user(own.value().get().user())));
                         return submitAsUser(call, ActionMapping.toCommand(action), request.getRequestId());
                     })
                     .thenApply(committed -> EndOwnSessionResponse.newBuilder()
@@ -206,7 +206,8 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                     .thenCompose(found -> {
                         LogonPermit permit = found.value();
                         Session session = permit.session(id);
-                        calls.quotas().charge(Quota.LOGONS, call.names().user(session.user()));
+                        call.refundIfUnavailable(
+                                calls.quotas().charge(Quota.LOGONS, call.names().user(session.user())));
                         return AgentSearch.ask(
                                         brokers.get(),
                                         session.host(),

@@ -55,7 +55,12 @@ final class StreamInventories {
             ReportInventory inventory =
                     level.value().covers(FeatureLevel.LAUNCHES) ? HelperMessages.withReports(plain, message) : plain;
             boolean hasHealth = message.hasHealth() && level.value().covers(FeatureLevel.HEALTH);
-            return take(call, hasHealth ? inventory.with(HealthMapping.toReport(message.getHealth())) : inventory);
+            return take(
+                    call,
+                    hasHealth
+                            ? inventory.with(
+                                    HealthMapping.toReport(message.getHealth()).at(level.value()))
+                            : inventory);
         });
     }
 

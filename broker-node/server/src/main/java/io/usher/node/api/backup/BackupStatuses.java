@@ -4,6 +4,8 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.backup.BackupState;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.proto.v1.BackupStatus;
 import io.usher.proto.v1.BrokerStatus;
@@ -46,14 +48,16 @@ public final class BackupStatuses {
         return isMissing ? List.of("backups are not scheduled; run 'usher backup schedule'") : List.of();
     }
 
-    /** Returns one sentence for each problem with the backups of the brokers that answered. */
-    public static List<String> warnings(List<BrokerStatus> brokers) {
-        List<String> warnings = new ArrayList<>();
+    /** Returns the problems with the backups of the brokers that answered. */
+    public static List<Condition> conditions(List<BrokerStatus> brokers) {
+        List<Condition> found = new ArrayList<>();
         List<String> holders = new ArrayList<>();
         for (BrokerStatus broker : brokers) {
             BackupStatus backups = broker.getBackups();
             if (backups.getScheduled()) {
-                problem("broker " + broker.getBroker(), backups).ifPresent(warnings::add);
+                problem("broker " + broker.getBroker(), backups)
+                        .ifPresent(text ->
+                                found.add(ConditionType.BACKUP_FAILING.of("brokers/" + broker.getBroker(), text)));
                 if (backups.getCount() > 0 && !backups.getOverdue()) {
                     holders.add(broker.getBroker());
                 }
@@ -62,9 +66,10 @@ public final class BackupStatuses {
         if (holders.size() == 1
                 && brokers.size() > 1
                 && brokers.stream().noneMatch(broker -> broker.getBackups().getRunning())) {
-            warnings.add("only broker " + holders.get(0) + " reports a recent backup; copy it to another machine");
+            found.add(ConditionType.REDUNDANCY.of(
+                    "only broker " + holders.get(0) + " reports a recent backup; copy it to another machine"));
         }
-        return warnings;
+        return found;
     }
 
     /** Whether the site's configuration schedules backups. */

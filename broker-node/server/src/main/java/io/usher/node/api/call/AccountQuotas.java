@@ -44,6 +44,11 @@ public final class AccountQuotas {
         }
     }
 
+    /** A request that was counted. */
+    public interface Charge {
+        void refund();
+    }
+
     private record Key(Quota quota, String account) {}
 
     /** @param refillMillis how long the bucket needed at that time to become full again */
@@ -60,20 +65,31 @@ public final class AccountQuotas {
     }
 
     /** Counts a request, or refuses it with an {@link ApiException}. */
-    public void charge(Quota quota, String account) {
+    public Charge charge(Quota quota, String account) {
         if (!tryCharge(quota, account)) {
             throw ApiException.of(ErrorReason.ERROR_REASON_TOO_MANY_REQUESTS);
         }
+        return () -> refund(new Key(quota, account));
+    }
+
+    private synchronized void refund(Key key) {
+        long cost = key.quota().interval.toMillis();
+        buckets.computeIfPresent(
+                key, (same, bucket) -> new Bucket(bucket.timeMillis(), Math.max(0, bucket.refillMillis() - cost)));
     }
 
     /** Counts a step of signing in, or refuses it. */
-    public void chargeSignIn(String account, String clientAddress) {
+    public Charge chargeSignIn(String account, String clientAddress) {
         // Portals spell an IPv6 address in two ways.
         String address = InetAddresses.isInetAddress(clientAddress)
                 ? InetAddresses.forString(clientAddress).getHostAddress()
                 : "";
-        charge(Quota.SIGN_INS_FROM_ADDRESS, address + " " + account);
-        charge(Quota.SIGN_INS, account);
+        Charge fromAddress = charge(Quota.SIGN_INS_FROM_ADDRESS, address + " " + account);
+        Charge fromAll = charge(Quota.SIGN_INS, account);
+        return () -> {
+            fromAddress.refund();
+            fromAll.refund();
+        };
     }
 
     /** Counts a request if the quota allows it, and returns whether it does. */

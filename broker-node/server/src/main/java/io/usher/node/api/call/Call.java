@@ -11,6 +11,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.CallOrigin;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
@@ -36,6 +37,8 @@ public final class Call {
     private final Deadline deadline;
     /** Computed only when needed: most calls are frequent ones, which are logged without it. */
     private final Supplier<Optional<Origin>> origin;
+
+    private volatile Runnable refund = () -> {};
 
     Call(ReplicatedBroker broker, Headers headers, Deadline deadline) {
         this(broker, headers, deadline, originOf(CallOrigin.passedOn(), Caller.current(), headers));
@@ -147,6 +150,20 @@ public final class Call {
     /** Frequent commands are not part of the audit log. */
     private Optional<Origin> originOf(Command command) {
         return command.isExemptFromAudit() ? Optional.empty() : origin();
+    }
+
+    /**
+     * Takes a charge to a quota back if the site turns out to be unavailable: clients retry such a call many times a
+     * second, which must not count against their user. Only for the call that {@link Calls#answer} has created.
+     */
+    public void refundIfUnavailable(AccountQuotas.Charge charge) {
+        refund = charge::refund;
+    }
+
+    void failed(Throwable failure) {
+        if (StatusMapping.isUnserved(failure)) {
+            refund.run();
+        }
     }
 
     public Deadline deadline() {

@@ -1,5 +1,6 @@
 package io.usher.node.api.call;
 
+import com.google.common.base.Ticker;
 import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -30,6 +31,8 @@ public final class Calls {
     private final InstantSource clock;
     private final ClockCheck clocks;
     private final AccountQuotas quotas;
+    private final HeapGuard heap = new HeapGuard();
+    private final GatewayConditions gateways = new GatewayConditions(Ticker.systemTicker());
     private volatile boolean hasCaughtUp;
 
     /** What all services share. */
@@ -64,15 +67,17 @@ public final class Calls {
     public <R> void answer(StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
         // With a cancel handler, answering a client that has disconnected does nothing instead of throwing.
         ((ServerCallStreamObserver<R>) observer).setOnCancelHandler(() -> {});
+        Call call = open();
         CompletionStage<R> answer;
         try {
-            answer = work.apply(open());
+            answer = work.apply(call);
         } catch (RuntimeException e) {
             observer.onError(StatusMapping.toStatus(e));
             return;
         }
         answer.whenComplete((response, failure) -> {
             if (failure != null) {
+                call.failed(failure);
                 observer.onError(StatusMapping.toStatus(failure));
             } else {
                 observer.onNext(response);
@@ -136,6 +141,14 @@ public final class Calls {
 
     public AccountQuotas quotas() {
         return quotas;
+    }
+
+    public HeapGuard heap() {
+        return heap;
+    }
+
+    public GatewayConditions gatewayConditions() {
+        return gateways;
     }
 
     public Headers headers() {

@@ -73,12 +73,12 @@ final class Enrollments {
                                 view.featureLevel(),
                                 view.now()))
                 .thenCompose(found -> {
-                    JoinToken token = valid(found.value(), presented, address);
+                    JoinToken token = valid(call, found.value(), presented, address);
                     return redeem(call.inNameOf(origin(token, address)), request, found.value(), authority);
                 });
     }
 
-    private JoinToken valid(Known known, PresentedToken presented, String address) {
+    private JoinToken valid(Call call, Known known, PresentedToken presented, String address) {
         Optional<JoinToken> token = known.token().filter(found -> found.isSecret(presented.secretSha256()));
         if (token.isEmpty()) {
             wrong.add(address);
@@ -89,7 +89,7 @@ final class Enrollments {
         }
         if (token.get().isUsedUp()) {
             // Only the log can tell the repetition of an interrupted join from another use.
-            quotas.charge(Quota.CERTIFICATES, "join-token:" + presented.id());
+            call.refundIfUnavailable(quotas.charge(Quota.CERTIFICATES, "join-token:" + presented.id()));
         }
         return token.get();
     }

@@ -79,7 +79,7 @@ final class Renewals {
                 JoinRequest.sha256(key),
                 ClientAddress.current());
         if (command.purpose() == JoinPurpose.USER && !isExpired) {
-            quotas.charge(Quota.CERTIFICATES, "cn:" + command.name());
+            call.refundIfUnavailable(quotas.charge(Quota.CERTIFICATES, "cn:" + command.name()));
         }
         return agree(call, command, isExpired).thenApply(agreed -> {
             Issued issued = agreed.permit().issue(authority, key, holder, Purpose.CLIENT);

@@ -257,6 +257,18 @@ public final class StatusMapping {
                         || status.getStatus().getCode() == Code.UNAUTHENTICATED);
     }
 
+    /** Whether a call has certainly written nothing, because a part of the site could not serve it. */
+    public static boolean isUnserved(Throwable failure) {
+        Throwable cause = unwrap(failure);
+        if (cause instanceof ReplicationException replication) {
+            return Set.of(Meaning.NO_PRIMARY, Meaning.NOT_READY, Meaning.OVERLOADED)
+                    .contains(replication.meaning());
+        }
+        return cause instanceof ApiException known
+                && (known.reason() == ErrorReason.ERROR_REASON_AGENT_UNAVAILABLE
+                        || known.reason() == ErrorReason.ERROR_REASON_NOT_READY);
+    }
+
     /** Whether a failed call may have been served nevertheless, as when its connection broke. */
     public static boolean mayBeDone(Throwable failure) {
         Throwable cause = unwrap(failure);

@@ -72,7 +72,8 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
     /** For a step that writes to the log, which a password alone can cause. */
     private CompletionStage<ReadResult<Applicant>> readAndCharge(Call call, Browser browser) {
         return read(call, browser).thenApply(found -> {
-            calls.quotas().chargeSignIn(call.names().user(found.value().signIn().user()), browser.address());
+            call.refundIfUnavailable(calls.quotas()
+                    .chargeSignIn(call.names().user(found.value().signIn().user()), browser.address()));
             return found;
         });
     }

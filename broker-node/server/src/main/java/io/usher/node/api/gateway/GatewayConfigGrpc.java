@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Serves the site's configuration to gateways, and has them run its tests. */
 public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayConfigServiceImplBase {
@@ -70,14 +71,34 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
         this.tests = tests;
     }
 
+    /** Asks hosts about a user whom a test has found. */
+    public interface HostTest {
+        CompletionStage<List<SiteConfigTestResult>> run(Call call, String user);
+    }
+
     /** Registers the gateways' tests, overrides and failures. */
-    public GatewayConfigGrpc addTo(ConfigHooks hooks) {
+    public GatewayConfigGrpc addTo(ConfigHooks hooks, HostTest hosts) {
         hooks.addMachines(
                 call -> call.read(Freshness.STALE, GatewaySections::exceptions).thenApply(ReadResult::value));
         for (ConfigSection section : TESTED) {
-            hooks.addTest(section.id(), (call, values, user) -> test(call, section, values, user));
+            hooks.addTest(
+                    section.id(),
+                    (call, values, user) ->
+                            test(call, section, values, user).thenCompose(results -> withHosts(call, results, hosts)));
         }
         return this;
+    }
+
+    private static CompletionStage<List<SiteConfigTestResult>> withHosts(
+            Call call, List<SiteConfigTestResult> results, HostTest hosts) {
+        return results.stream()
+                .map(SiteConfigTestResult::getUser)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .map(found -> hosts.run(call, found))
+                .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
+                .thenApply(
+                        more -> Stream.concat(results.stream(), more.stream()).toList());
     }
 
     private CompletionStage<List<SiteConfigTestResult>> test(

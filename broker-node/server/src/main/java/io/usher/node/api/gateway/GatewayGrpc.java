@@ -17,6 +17,7 @@ import io.usher.proto.v1.RegisterGatewayRequest;
 import io.usher.proto.v1.RegisterGatewayResponse;
 import io.usher.proto.v1.RemoveGatewayRequest;
 import io.usher.proto.v1.RemoveGatewayResponse;
+import java.util.List;
 
 /** Serves the gRPC service for the list of gateways. */
 public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase {
@@ -59,7 +60,14 @@ public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase
         calls.answer(observer, call -> {
             Identity caller = Caller.current().identity();
             return call.read(Freshness.STALE, BrokerView::featureLevel)
-                    .thenCompose(level -> call.submit(GatewayMapping.toCommand(request, caller, level.value())))
+                    .thenCompose(level -> {
+                        var command = GatewayMapping.toCommand(request, caller, level.value());
+                        calls.gatewayConditions()
+                                .report(
+                                        Names.of(command.id()),
+                                        request.getStopping() ? List.of() : request.getConditionsList());
+                        return call.submit(command);
+                    })
                     .thenApply(committed -> RegisterGatewayResponse.newBuilder()
                             .setHeader(call.header(Call.accepted(committed)))
                             .build());

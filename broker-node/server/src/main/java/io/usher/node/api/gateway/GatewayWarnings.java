@@ -5,6 +5,9 @@ import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayCertificate;
 import io.usher.core.model.gateway.GatewayState;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.mapping.Names;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -15,30 +18,33 @@ public final class GatewayWarnings {
 
     private GatewayWarnings() {}
 
-    /** Returns one sentence for each problem. */
-    public static List<String> of(BrokerView view) {
-        List<String> warnings = new ArrayList<>();
+    public static List<Condition> of(BrokerView view) {
+        List<Condition> found = new ArrayList<>();
         for (Gateway gateway : view.gateways().all()) {
+            String name = Names.of(gateway.id());
             if (!gateway.isUp()) {
                 String problem =
                         gateway.state() == GatewayState.STOPPED ? " was stopped at " : " has not reported since ";
-                warnings.add("gateway " + gateway.id() + problem + second(gateway.since())
-                        + "; start it, or remove it with 'usher gateway remove " + gateway.id() + "'");
+                found.add(ConditionType.GATEWAY_DOWN.of(
+                        name,
+                        "gateway " + gateway.id() + problem + second(gateway.since())
+                                + "; start it, or remove it with 'usher gateway remove " + gateway.id() + "'"));
             }
             for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
-                warnings.add(expiry(gateway, certificate, view.now()));
+                found.add(ConditionType.CERTIFICATE.of(name, expiry(gateway, certificate, view.now())));
             }
             GatewaySections.statuses(view, gateway).stream()
                     .filter(status -> gateway.isUp() && !status.problem().isEmpty())
-                    .forEach(status -> warnings.add("gateway " + gateway.id() + " cannot apply the site's "
-                            + status.section() + " settings: " + status.problem()));
+                    .map(status -> "gateway " + gateway.id() + " cannot apply the site's " + status.section()
+                            + " settings: " + status.problem())
+                    .forEach(text -> found.add(ConditionType.SETTINGS_NOT_APPLIED.of(name, text)));
         }
         if (GatewaySections.lacksSignIn(view)) {
-            warnings.add("no sign-in method is enabled; set a directory or an identity provider, or run"
-                    + " 'usher site config unset sign-in.host-accounts'");
+            found.add(ConditionType.NO_SIGN_IN_METHOD.of("no sign-in method is enabled; set a directory or an identity"
+                    + " provider, or run 'usher site config unset sign-in.host-accounts'"));
         }
-        warnings.addAll(SharedAddressStatus.of(view).warnings());
-        return warnings;
+        found.addAll(SharedAddressStatus.of(view).conditions());
+        return found;
     }
 
     private static String expiry(Gateway gateway, GatewayCertificate certificate, LogTime now) {

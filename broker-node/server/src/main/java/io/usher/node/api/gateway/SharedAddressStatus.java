@@ -7,6 +7,8 @@ import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.gateway.VirtualIpState;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,44 +84,48 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
         });
     }
 
-    /** Returns one sentence for each problem. */
-    List<String> warnings() {
+    List<Condition> conditions() {
         if (address.isEmpty() && portals.size() > 1) {
-            return List.of("the " + portals.size() + " portals share no address, so users are cut off when theirs"
-                    + " fails; set one with 'usher site set-address'");
+            return List.of(
+                    ConditionType.REDUNDANCY.of("the " + portals.size() + " portals share no address, so users are"
+                            + " cut off when theirs fails; set one with 'usher site set-address'"));
         }
         return address.filter(SharedAddress::isVirtualIp)
-                .map(present -> warnings("the virtual IP " + present.host()))
+                .map(present -> conditions("the virtual IP " + present.host()))
                 .orElse(List.of());
     }
 
-    private List<String> warnings(String virtualIp) {
-        List<String> warnings = new ArrayList<>();
+    private List<Condition> conditions(String virtualIp) {
+        List<Condition> found = new ArrayList<>();
         for (Gateway gateway : inState(VirtualIpState.FAILED)) {
-            warnings.add("gateway " + gateway.id() + " cannot take " + virtualIp + ": keepalived is not running;"
-                    + " install it there, or see 'journalctl -u usher-virtual-ip'");
+            found.add(ConditionType.KEEPALIVED.of(
+                    Names.of(gateway.id()),
+                    "gateway " + gateway.id() + " cannot take " + virtualIp + ": keepalived is not running;"
+                            + " install it there, or see 'journalctl -u usher-virtual-ip'"));
         }
         List<Gateway> holders = holders();
         List<Gateway> standbys = inState(VirtualIpState.STANDBY);
         List<Gateway> outside = inState(VirtualIpState.NONE);
         if (holders.isEmpty()) {
-            warnings.add("no gateway holds " + virtualIp
-                    + "; start one in its subnet, or change it with 'usher site set-address'");
+            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of("no gateway holds " + virtualIp
+                    + "; start one in its subnet, or change it with 'usher site set-address'"));
         } else if (holders.size() > 1) {
-            warnings.add(virtualIp + " is held by several gateways (" + ids(holders) + "); allow VRRP (IP protocol 112"
-                    + " to 224.0.0.18) between them, or use a load balancer");
+            found.add(
+                    ConditionType.VIRTUAL_IP_UNAVAILABLE.of(virtualIp + " is held by several gateways (" + ids(holders)
+                            + "); allow VRRP (IP protocol 112 to 224.0.0.18) between them, or use a load balancer"));
         } else if (standbys.isEmpty() && !outside.isEmpty()) {
-            warnings.add("no gateway can take over " + virtualIp + ": the other portals (" + ids(outside)
-                    + ") are in another subnet, or listen on one address only; use a load balancer");
+            found.add(ConditionType.REDUNDANCY.of("no gateway can take over " + virtualIp + ": the other portals ("
+                    + ids(outside) + ") are in another subnet, or listen on one address only; use a load balancer"));
         }
-        if (Stream.concat(holders.stream(), standbys.stream())
-                        .map(SharedAddressStatus::port)
-                        .distinct()
-                        .count()
-                > 1) {
-            warnings.add("the portals at " + virtualIp + " have different ports; give them the same portal.listen");
+        long ports = Stream.concat(holders.stream(), standbys.stream())
+                .map(SharedAddressStatus::port)
+                .distinct()
+                .count();
+        if (ports > 1) {
+            found.add(ConditionType.REDUNDANCY.of(
+                    "the portals at " + virtualIp + " have different ports; give them the same portal.listen"));
         }
-        return warnings;
+        return found;
     }
 
     private static String port(Gateway gateway) {

@@ -4,6 +4,9 @@ import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.host.Host;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.HealthMapping;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the unhealthy hosts, with cause and remedy. */
+/** Names the unhealthy and the lost hosts, with cause and remedy. */
 public final class HealthWarnings {
 
     private static final int MAX_NAMES = 5;
@@ -19,7 +22,7 @@ public final class HealthWarnings {
     private HealthWarnings() {}
 
     /** Reads each host. */
-    public static List<String> of(BrokerView view) {
+    public static List<Condition> of(BrokerView view) {
         Stream<String> pools = view.pools().stream()
                 .filter(view::failsOpen)
                 .filter(pool -> view.hostsOf(pool.id()).stream()
@@ -28,7 +31,21 @@ public final class HealthWarnings {
                                 && host.health().isWorthTrying()))
                 .map(pool -> "most hosts of pool " + pool.id()
                         + " are unhealthy, so they still get the users for whom no healthy host has a seat");
-        return Stream.concat(byCause(view.hosts()).stream(), pools).toList();
+        List<Condition> found = new ArrayList<>(ConditionType.HOST_UNHEALTHY.ofEach(
+                Stream.concat(byCause(view.hosts()).stream(), pools).toList()));
+        List<Host> lost = view.hosts().stream().filter(Host::isLost).toList();
+        if (!lost.isEmpty()) {
+            found.add(ConditionType.HOST_LOST.of(
+                    (lost.size() == 1 ? "host " + names(lost) + " is" : "hosts " + names(lost) + " are")
+                            + " lost; check the machine and 'systemctl status usher-agent',"
+                            + " or run 'usher host remove'"));
+        }
+        return found;
+    }
+
+    private static String names(List<Host> hosts) {
+        return hosts.stream().limit(MAX_NAMES).map(host -> host.id().value()).collect(Collectors.joining(", "))
+                + (hosts.size() > MAX_NAMES ? " and " + (hosts.size() - MAX_NAMES) + " more" : "");
     }
 
     /** Returns one sentence for each cause, since many hosts may share one. */
@@ -43,9 +60,7 @@ public final class HealthWarnings {
     private static String sentence(List<Host> hosts) {
         Host first = hosts.get(0);
         var problem = HealthMapping.toProto(first.health().problems().get(0));
-        String names =
-                hosts.stream().limit(MAX_NAMES).map(host -> host.id().value()).collect(Collectors.joining(", "))
-                        + (hosts.size() > MAX_NAMES ? " and " + (hosts.size() - MAX_NAMES) + " more" : "");
+        String names = names(hosts);
         String subject = hosts.size() == 1
                 ? "host " + names + " is unhealthy"
                 : "hosts " + names + " are unhealthy, for example " + first.id();

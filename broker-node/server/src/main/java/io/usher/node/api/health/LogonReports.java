@@ -124,6 +124,7 @@ public final class LogonReports {
     private static Progress progress(BrokerView view, ReportLogon report) {
         Optional<Session> session = view.session(report.session());
         ReportLogonResponse.Builder response = ReportLogonResponse.newBuilder();
+        session.ifPresent(found -> response.setLastHost(isLastHost(view, found)));
         session.flatMap(found -> view.host(found.host())).map(Host::health).ifPresent(health -> {
             response.setDenied(health.logons().wasDenied(report.fence()));
             health.problems().stream()
@@ -144,5 +145,14 @@ public final class LogonReports {
                 .isPresent();
         boolean isReassigned = !live.get().grant().fence().equals(report.fence());
         return new Progress(response.setEnding(isEnding).build(), !isEnding && (hasDesktop || isReassigned));
+    }
+
+    private static boolean isLastHost(BrokerView view, Session session) {
+        String user = view.names().user(session.user());
+        return session.resource().flatMap(view::resource).stream()
+                .flatMap(resource -> resource.settings().pools().stream())
+                .flatMap(pool -> view.hostsOf(pool).stream())
+                .allMatch(host -> host.id().equals(session.host())
+                        || host.health().logons().avoidedBy().contains(user));
     }
 }

@@ -108,6 +108,7 @@ public final class HealthMapping {
             case CAUSE_UNREACHABLE -> "check firewalls and routes from the gateways to the host's endpoint";
             case CAUSE_LOGONS_FAILING -> "see /var/log/xrdp-sesman.log and the users' ~/.xsession-errors on the host";
             case CAUSE_UNTRUSTED_IDENTITY -> "if the change is genuine, accept it with 'usher host trust'";
+            case CAUSE_NOT_SET_UP -> "run 'usher host setup' on the host";
             case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "see the log of its agent";
         };
     }

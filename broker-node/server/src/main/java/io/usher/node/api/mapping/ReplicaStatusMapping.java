@@ -3,6 +3,7 @@ package io.usher.node.api.mapping;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.replication.ReplicaStatus;
 import io.usher.node.replication.ReplicaStatus.PeerContact;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.Optional;
 
@@ -27,6 +28,8 @@ public final class ReplicaStatusMapping {
                 .setDiskFreeBytes(status.disk().free())
                 .setDiskUsedBytes(status.disk().used())
                 .addAllWarnings(status.warnings());
+        String self = Names.of(status.self());
+        status.conditions().forEach(own -> builder.addConditions(ConditionMessages.toProto(own.about(self))));
         status.peers().stream()
                 .filter(contact ->
                         status.primary().equals(Optional.of(contact.peer().id())))

@@ -47,7 +47,7 @@ public final class ClusterSummary {
                 .count();
     }
 
-    private boolean votes(BrokerStatus broker) {
+    public boolean votes(BrokerStatus broker) {
         return broker.getRole() != Role.ROLE_STANDBY && !standbys.contains(broker.getBroker());
     }
 

@@ -64,7 +64,8 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
             AccessKind.SIGN_IN,
             AccessKind.SIGN_IN_FAILED,
             AccessKind.SECOND_FACTOR_MISSING,
-            AccessKind.SECOND_FACTOR_FAILED);
+            AccessKind.SECOND_FACTOR_FAILED,
+            AccessKind.LOGON_FAILED);
 
     private final Calls calls;
     private final AccessRecord record;

@@ -108,6 +108,7 @@ final class ReportMapping {
                 .setFailedSignIns(row.count(AccessKind.SIGN_IN_FAILED) + row.count(AccessKind.SECOND_FACTOR_FAILED))
                 .setLaunches(row.count(AccessKind.LAUNCH))
                 .setRefusedLaunches(row.count(AccessKind.LAUNCH_REFUSED))
+                .setFailedLogons(row.count(AccessKind.LOGON_FAILED))
                 .setConnections(row.count(AccessKind.CONNECT))
                 .setConnected(Times.of(row.connected()))
                 .setLastTime(time(row.lastTime()))

@@ -5,6 +5,8 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.HostTrust;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,9 +17,9 @@ final class HostIdentityWarnings {
 
     private HostIdentityWarnings() {}
 
-    static List<String> of(BrokerView view) {
+    static List<Condition> of(BrokerView view) {
         if (!view.securitySettings().verifyAgentlessHosts()) {
-            return unverified(view);
+            return ConditionType.SECURITY_SETTINGS.ofEach(unverified(view));
         }
         List<Host> changed = view.hosts().stream()
                 .filter(host -> host.trust().flatMap(HostTrust::presented).isPresent())
@@ -27,7 +29,7 @@ final class HostIdentityWarnings {
         if (changed.size() > MAX_NAMES) {
             warnings.add(changed.size() + " hosts in all present an untrusted identity; see 'usher host list'");
         }
-        return warnings;
+        return ConditionType.HOST_UNTRUSTED.ofEach(warnings);
     }
 
     private static List<String> unverified(BrokerView view) {

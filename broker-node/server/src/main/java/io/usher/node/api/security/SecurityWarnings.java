@@ -7,6 +7,8 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +21,15 @@ public final class SecurityWarnings {
 
     private SecurityWarnings() {}
 
-    /** Returns one sentence for each problem, with the command that corrects it. */
-    public static List<String> of(BrokerView view) {
+    /** Returns each problem with the command that corrects it. */
+    public static List<Condition> of(BrokerView view) {
+        List<Condition> found = new ArrayList<>(ConditionType.SECURITY_SETTINGS.ofEach(settings(view)));
+        found.addAll(HostIdentityWarnings.of(view));
+        found.addAll(ConditionType.CERTIFICATE.ofEach(new LockedOutMachines(view).warnings()));
+        return found;
+    }
+
+    private static List<String> settings(BrokerView view) {
         List<String> warnings = new ArrayList<>();
         // A site without roles authenticates nobody, and so listens on loopback only.
         if (!view.securitySettings().strict() && !view.roles().grants().isEmpty()) {
@@ -44,8 +53,6 @@ public final class SecurityWarnings {
                         + " transfers, so users can bypass a block through another resource; give them the same"
                         + " --block-transfer, or pools of their own"));
         Lockouts.settingWarning(view).ifPresent(warnings::add);
-        warnings.addAll(HostIdentityWarnings.of(view));
-        warnings.addAll(new LockedOutMachines(view).warnings());
         return warnings;
     }
 

@@ -73,7 +73,7 @@ public final class ServerLimits {
     static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Clients may send keepalive pings this often, and only during calls; agents do so every 30 s. */
-    static final Duration PERMITTED_KEEPALIVE = Duration.ofSeconds(20);
+    static final Duration PERMITTED_KEEPALIVE = Duration.ofSeconds(5);
 
     /** Time for calls to finish when the broker stops. */
     static final Duration DRAIN = Duration.ofSeconds(5);

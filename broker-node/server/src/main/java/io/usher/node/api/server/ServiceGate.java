@@ -1,6 +1,7 @@
 package io.usher.node.api.server;
 
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -17,11 +18,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses clients and agents while this broker is disabled, and agents while it is a standby; they connect to another
- * one. Administrators can still manage the brokers. Thread-safe.
+ * Refuses clients and agents while this broker is disabled, agents while it is a standby, and watches while it has
+ * stalled; they connect to another one. Administrators can still manage the brokers. Thread-safe.
  */
 public final class ServiceGate implements ServerInterceptor {
 
@@ -32,6 +34,8 @@ public final class ServiceGate implements ServerInterceptor {
     private final Runnable endAgents;
     private final List<Runnable> endOthers;
     private volatile BrokerSettings settings = BrokerSettings.DEFAULTS;
+    private volatile BooleanSupplier isStalled = () -> false;
+    private volatile boolean wasStalled;
 
     /**
      * Accepts all callers at first.
@@ -43,6 +47,25 @@ public final class ServiceGate implements ServerInterceptor {
         this.self = self;
         this.endAgents = endAgents;
         this.endOthers = List.copyOf(endOthers);
+    }
+
+    /** Sets what tells whether this broker has stopped following the site. */
+    public ServiceGate stalledIf(BooleanSupplier check) {
+        isStalled = check;
+        return this;
+    }
+
+    /** Called regularly by one thread: on a stalled broker, a stream would get neither events nor an error. */
+    public void endStalledStreams() {
+        boolean isNow = isStalled.getAsBoolean();
+        if (isNow) {
+            // Each time, because a watch may have passed the gate just before.
+            endOthers.forEach(Runnable::run);
+        }
+        if (isNow && !wasStalled) {
+            endAgents.run();
+        }
+        wasStalled = isNow;
     }
 
     /** Called regularly with the site's settings for this broker. Not called by two threads at a time. */
@@ -60,7 +83,8 @@ public final class ServiceGate implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        Optional<String> obstacle = obstacle(call.getMethodDescriptor().getServiceName());
+        Optional<String> obstacle =
+                obstacle(call.getMethodDescriptor().getServiceName()).or(() -> stall(call.getMethodDescriptor()));
         if (obstacle.isEmpty()) {
             return next.startCall(call, headers);
         }
@@ -84,6 +108,13 @@ public final class ServiceGate implements ServerInterceptor {
         }
         return present.isStandby() && name.equals(AgentServiceGrpc.SERVICE_NAME)
                 ? Optional.of("a standby")
+                : Optional.empty();
+    }
+
+    private Optional<String> stall(MethodDescriptor<?, ?> method) {
+        String name = method.getFullMethodName();
+        return name.startsWith(OURS) && name.contains("/Watch") && isStalled.getAsBoolean()
+                ? Optional.of("cut off from the site's log")
                 : Optional.empty();
     }
 }

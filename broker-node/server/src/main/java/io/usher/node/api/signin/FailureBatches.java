@@ -43,7 +43,7 @@ final class FailureBatches {
 
     /** Returns whether the caller has to start writing. */
     private synchronized boolean collect(Kind kind) {
-        boolean isOfAccount = kind.user().isPresent() && kind.reason() == Reason.WRONG_PASSWORD;
+        boolean isOfAccount = kind.user().isPresent() && kind.reason().general() == Reason.WRONG_PASSWORD;
         Map<Kind, Integer> counts = isOfAccount ? ofAccounts : others;
         if (counts.containsKey(kind)
                 || counts.size() < (isOfAccount ? RecordSignInFailures.MAX_FAILURES - CHEAP : CHEAP)) {

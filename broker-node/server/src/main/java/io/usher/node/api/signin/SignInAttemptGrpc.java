@@ -82,7 +82,7 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
         calls.answer(observer, call -> {
             FieldChecks checks = new FieldChecks();
             String id = id(request.getAttemptId());
-            Optional<Reason> failure = checks.required("outcome", () -> failure(request.getOutcome()));
+            Optional<Reason> failure = checks.required("outcome", () -> failure(request));
             Optional<UserName> account =
                     checks.required("account", () -> Names.optional(request.getAccount(), Names::user));
             SignInSource source = source(call, request.getClientAddress());
@@ -140,10 +140,16 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
                 .required("client_address", () -> SignInFields.source(call, SignInFields.address(clientAddress)));
     }
 
-    private static Optional<Reason> failure(FinishSignInAttemptRequest.Outcome outcome) {
-        return switch (outcome) {
+    private static Optional<Reason> failure(FinishSignInAttemptRequest request) {
+        return switch (request.getOutcome()) {
             case OUTCOME_ACCEPTED -> Optional.empty();
-            case OUTCOME_WRONG_PASSWORD -> Optional.of(Reason.WRONG_PASSWORD);
+            case OUTCOME_WRONG_PASSWORD ->
+                Optional.of(
+                        switch (request.getAccountProblem()) {
+                            case ACCOUNT_PROBLEM_LOCKED -> Reason.ACCOUNT_LOCKED;
+                            case ACCOUNT_PROBLEM_RESTRICTED -> Reason.ACCOUNT_RESTRICTED;
+                            case ACCOUNT_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> Reason.WRONG_PASSWORD;
+                        });
             case OUTCOME_PROVIDER_REFUSED -> Optional.of(Reason.PROVIDER_REFUSED);
             case OUTCOME_UNAVAILABLE -> Optional.of(Reason.UNAVAILABLE);
             case OUTCOME_PASSWORD_EXPIRED -> Optional.of(Reason.PASSWORD_EXPIRED);

@@ -1,9 +1,11 @@
 package io.usher.node.api.signin;
 
 import com.google.common.base.Ticker;
+import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.net.InetAddresses;
 import io.usher.core.command.RecordSignInFailures;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
@@ -47,6 +49,10 @@ public final class SignInAttempts {
             .<String, Boolean>build()
             .asMap());
 
+    /** The known users of attempts in progress: a directory that is down cannot confirm that a name is an account. */
+    private final Cache<String, UserName> knownUsers =
+            CacheBuilder.newBuilder().maximumSize(REMEMBERED_IDS).build();
+
     public SignInAttempts(Calls calls) {
         this.calls = calls;
     }
@@ -61,10 +67,12 @@ public final class SignInAttempts {
                     .filter(browserSha256::equals)
                     .findFirst();
             Duration wait = limits.begin(id, typed.value(), InetAddresses.forString(source.clientAddress()), known);
-            if (!wait.isZero()) {
-                Optional<UserName> account = limits.account(typed.value())
-                        .map(UserName::new)
-                        .or(() -> browsers.stream().map(KnownBrowser::user).findFirst());
+            Optional<UserName> account = limits.account(typed.value())
+                    .map(UserName::new)
+                    .or(() -> browsers.stream().map(KnownBrowser::user).findFirst());
+            if (wait.isZero()) {
+                account.ifPresent(user -> knownUsers.put(id, user));
+            } else {
                 record(id, account, Reason.TOO_MANY_ATTEMPTS, source);
             }
             return wait;
@@ -79,8 +87,11 @@ public final class SignInAttempts {
 
     /** @param failure empty if the password was right */
     void finish(String id, Optional<Reason> failure, Optional<UserName> account, SignInSource source) {
-        limits.finish(id, failure.equals(Optional.of(Reason.WRONG_PASSWORD)), account.map(UserName::value));
-        failure.ifPresent(reason -> record(id, account, reason, source));
+        boolean isGuess = failure.map(Reason::general).equals(Optional.of(Reason.WRONG_PASSWORD));
+        limits.finish(id, isGuess, account.map(UserName::value));
+        Optional<UserName> known = Optional.ofNullable(knownUsers.asMap().remove(id));
+        failure.ifPresent(
+                reason -> record(id, reason == Reason.UNAVAILABLE ? account.or(() -> known) : account, reason, source));
     }
 
     void unlock(UserName user) {
@@ -95,9 +106,11 @@ public final class SignInAttempts {
 
     private CompletionStage<?> write(RecordSignInFailures batch) {
         Call call = calls.open(TO_WRITE);
-        return call.hasFeatureLevel(batch.needs())
+        return call.hasFeatureLevel(FeatureLevel.SECURITY)
                 .thenCompose(isKept -> isKept
-                        ? call.submit(batch, "").thenAccept(committed -> {})
+                        ? call.read(Freshness.STALE, BrokerView::featureLevel)
+                                .thenCompose(level -> call.submit(batch.at(level.value()), ""))
+                                .thenAccept(committed -> {})
                         : CompletableFuture.completedFuture(null))
                 .exceptionally(failure -> {
                     LOG.warn(

@@ -3,9 +3,11 @@ package io.usher.node.api.siteconfig;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.membership.OtherBrokers;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.replication.Deadline;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigTestResult;
@@ -84,7 +86,9 @@ public final class BrokerSections {
         for (SiteConfigMachine section : unfollowed.values()) {
             status.getUnfollowedSectionsBuilder().addSections(section);
             if (section.getState() == SiteConfigMachine.State.STATE_FAILED) {
-                status.addWarnings(section.getDetail());
+                status.addWarnings(section.getDetail())
+                        .addConditions(ConditionMessages.toProto(
+                                ConditionType.SETTINGS_NOT_APPLIED.of(machine, section.getDetail())));
             }
         }
     }

@@ -106,7 +106,7 @@ public final class AssignmentWatches {
         }
     }
 
-    /** Ends every watch, because the broker stops; their clients continue with another one. */
+    /** Ends every watch, because the broker stops or has stalled; their clients continue with another one. */
     public void stop() {
         watches.forEach(watch -> watch.fail(ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }

@@ -56,7 +56,7 @@ public final class WatchStreams {
         streams.forEach(WatchStream::tellProgress);
     }
 
-    /** Ends every watch, because the broker stops; their clients continue with another one. */
+    /** Ends every watch, because the broker stops or has stalled; their clients continue with another one. */
     public void stop() {
         streams.forEach(stream -> stream.fail(ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }

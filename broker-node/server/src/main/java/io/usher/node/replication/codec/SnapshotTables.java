@@ -140,7 +140,7 @@ final class SnapshotTables {
     private static final Map<Integer, Table<?>> BY_FIELD =
             ALL.stream().collect(Collectors.toUnmodifiableMap(table -> table.field.getNumber(), table -> table));
 
-    private final Map<String, List<Object>> rows = new HashMap<>();
+    private final Map<String, List<?>> rows = new HashMap<>(Map.of("answers", StateImage.newAnswerList()));
 
     /**
      * A table.
@@ -178,14 +178,13 @@ final class SnapshotTables {
                 throw new FormatException("the snapshot has a table that this version does not know; run a version that"
                         + " is at least as new as the newest broker of the site");
             }
-            rows.computeIfAbsent(table.field.getName(), name -> new ArrayList<>())
-                    .add(table.codec.read(chunk));
+            rows(table.field.getName()).add(table.codec.read(chunk));
         }
     }
 
     @SuppressWarnings("unchecked") // the name says which rows
     private <T> List<T> rows(String table) {
-        return (List<T>) rows.getOrDefault(table, List.of());
+        return (List<T>) rows.computeIfAbsent(table, name -> new ArrayList<>());
     }
 
     StateImage image(SnapshotHeader header) {

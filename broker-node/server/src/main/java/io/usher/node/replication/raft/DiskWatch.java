@@ -1,15 +1,18 @@
 package io.usher.node.replication.raft;
 
+import com.google.common.collect.EvictingQueue;
+import io.usher.node.replication.storage.DiskState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that the disk no longer accepts writes of the log. Ratis does not: heartbeats need no disk, so a primary
- * whose disk hangs continues to lead, and no entry is ever committed again. Counts ticks rather than time, so that a
- * suspended process does not blame its disk. For one thread.
+ * Detects that the disk is slow, or no longer accepts writes of the log. Ratis does not: heartbeats need no disk, so a
+ * primary whose disk hangs continues to lead, and no entry is ever committed again. Counts ticks rather than time, so
+ * that a suspended process does not blame its disk. Ticked by one thread.
  */
 final class DiskWatch {
 
@@ -22,6 +25,17 @@ final class DiskWatch {
     /** A primary that could not even transfer the leadership by then ends, so that the site elects another one. */
     static final Duration HALT_AFTER = Duration.ofSeconds(6);
 
+    /**
+     * After its last slow write, a disk counts as slow for so long, so that the leadership does not go back and forth.
+     */
+    static final Duration SLOW_FOR = Duration.ofMinutes(1);
+
+    /** A single slow write may be a pause of the machine. */
+    private static final int SLOW_WRITES = 3;
+
+    private static final long SLOW_WRITE_TICKS = Duration.ofMillis(600).dividedBy(TICK);
+    private static final long SLOW_WINDOW_TICKS = Duration.ofSeconds(30).dividedBy(TICK);
+    private static final long SLOW_FOR_TICKS = SLOW_FOR.dividedBy(TICK);
     private static final long HAND_OVER_TICKS = HAND_OVER_AFTER.dividedBy(TICK);
     private static final long HALT_TICKS = HALT_AFTER.dividedBy(TICK);
     private static final long REPEAT_TICKS = TimeUnit.SECONDS.toMillis(1) / TICK.toMillis();
@@ -33,6 +47,12 @@ final class DiskWatch {
     private long lastFlushed = -1;
     private long stalledTicks;
     private boolean isBlind;
+    private long ticks;
+    private long slowUntilTick;
+    /** The ticks of the latest slow writes, the oldest first. */
+    private final Queue<Long> slowWrites = EvictingQueue.create(SLOW_WRITES);
+
+    private volatile DiskState state = DiskState.FAST;
 
     /**
      * The progress of the log.
@@ -68,6 +88,7 @@ final class DiskWatch {
     void tick() {
         try {
             look(progress.read());
+            state = judge();
             isBlind = false;
         } catch (IOException | RuntimeException e) {
             // Happens for the rest of the broker's life when Ratis has closed the log of a removed broker.
@@ -76,6 +97,25 @@ final class DiskWatch {
             }
             isBlind = true;
         }
+    }
+
+    DiskState state() {
+        return state;
+    }
+
+    private DiskState judge() {
+        ticks++;
+        if (stalledTicks >= HAND_OVER_TICKS) {
+            slowUntilTick = ticks + SLOW_FOR_TICKS;
+            return DiskState.HANGING;
+        }
+        if (stalledTicks == SLOW_WRITE_TICKS) {
+            slowWrites.add(ticks);
+            if (slowWrites.size() == SLOW_WRITES && ticks - slowWrites.element() <= SLOW_WINDOW_TICKS) {
+                slowUntilTick = ticks + SLOW_FOR_TICKS;
+            }
+        }
+        return ticks < slowUntilTick ? DiskState.SLOW : DiskState.FAST;
     }
 
     private void look(Reading reading) {

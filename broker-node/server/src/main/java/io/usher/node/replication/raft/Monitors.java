@@ -1,6 +1,8 @@
 package io.usher.node.replication.raft;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.FaultHandler;
 import io.usher.node.replication.Freshness;
@@ -15,11 +17,13 @@ import io.usher.node.replication.divergence.DivergenceCheck;
 import io.usher.node.replication.divergence.FirstComparison;
 import io.usher.node.replication.ratisfixes.CommitWatch;
 import io.usher.node.replication.ratisfixes.VariableTimeouts;
+import io.usher.node.replication.storage.DiskState;
 import io.usher.node.replication.storage.StorageDirectory;
 import io.usher.node.replication.timeouts.ElectionTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -49,6 +53,7 @@ final class Monitors {
     private final DurableMarkUpdater durable;
     private final PeerConnections peerConnections;
     private final DivergenceCheck divergence;
+    private final DiskWatch disk;
 
     /**
      * The monitored parts, and their remedies.
@@ -86,6 +91,7 @@ final class Monitors {
                 timeouts::min,
                 parts.threads()::soon,
                 System::nanoTime);
+        this.disk = new DiskWatch(node::logProgress, parts.remedy());
         this.durable = new DurableMarkUpdater(node, parts.storage());
         this.peerConnections = new PeerConnections(parts.settings(), node, parts.consensus(), parts.members(), terms);
         DivergenceCheck.Group group = new DivergenceCheck.Group(
@@ -104,7 +110,7 @@ final class Monitors {
         threads.repeatSelfPaced(
                 () -> timeouts.tick(consensus.currentTerm(), consensus.primary().isPresent()));
         threads.repeatSelfPaced(fastElection::tick);
-        threads.repeat(new DiskWatch(node::logProgress, parts.remedy())::tick, DiskWatch.TICK);
+        threads.repeat(disk::tick, DiskWatch.TICK);
         threads.repeatSelfPaced(new CommitWatch(node.commitLog())::tick);
         threads.repeat(watchdog()::tick, Watchdog.TICK);
         threads.repeat(node::unblockPromotion, PROMOTION_TICK);
@@ -131,10 +137,18 @@ final class Monitors {
         parts.faults().diverged(why);
     }
 
-    /** Warnings about brokers whose state differs from that of this one, and about grown timeouts. */
-    List<String> warnings() {
-        return Stream.concat(divergence.warning().stream(), timeouts.warning().stream())
+    /** The problems that the monitors have found. */
+    List<Condition> conditions() {
+        return Stream.of(
+                        divergence.warning().map(ConditionType.STATE_DIVERGED::of),
+                        timeouts.warning().map(ConditionType.SLOW_ELECTIONS::of),
+                        disk.state().condition())
+                .flatMap(Optional::stream)
                 .toList();
+    }
+
+    DiskState disk() {
+        return disk.state();
     }
 
     private Watchdog watchdog() {

@@ -36,6 +36,7 @@ import io.usher.node.replication.client.LinearizableReads;
 import io.usher.node.replication.client.LocalEndpoint;
 import io.usher.node.replication.client.PrimaryForwarder;
 import io.usher.node.replication.client.Replica;
+import io.usher.node.replication.storage.DiskState;
 import io.usher.node.replication.storage.SiteOrigin;
 import io.usher.node.replication.storage.StorageDirectory;
 import java.io.IOException;
@@ -123,9 +124,9 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
     }
 
     private SnapshotTaker ownSnapshotTaker(Snapshots snapshots) {
-        SnapshotSchedule rhythm = new SnapshotSchedule(settings.snapshots(), Math::random);
+        SnapshotSchedule schedule = new SnapshotSchedule(settings.snapshots(), Math::random);
         return new SnapshotTaker(
-                rhythm, replica, snapshots, () -> node.running().publishSnapshot(), threads.forSnapshots());
+                schedule, replica, snapshots, () -> node.running().publishSnapshot(), threads.forSnapshots());
     }
 
     private CompletionStage<Long> termOf(Peer other, Deadline deadline) {
@@ -151,7 +152,8 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
                 new GroupChanges(members::now, (from, to) -> node.running().change(from, to), threads.replies()));
     }
 
-    private List<PeerContact> contacts() throws IOException {
+    /** The other brokers, with their last contacts. */
+    public List<PeerContact> contacts() throws IOException {
         return statusReader.peers(node.running().division());
     }
 
@@ -347,9 +349,9 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         return replica.appliedIndex();
     }
 
-    /** Whether this broker leads and has not heard another one of the group for a while. */
-    public boolean missesAny() throws IOException {
-        return consensus.leading() && contacts().stream().anyMatch(PeerContact::isSilent);
+    /** How the disk keeps up with the log. */
+    public DiskState disk() {
+        return monitors.map(Monitors::disk).orElse(DiskState.FAST);
     }
 
     /** The members of the group, as far as this broker knows. */
@@ -369,14 +371,12 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
 
     /** The status of this broker; works without a quorum. Walks the storage directory, so not for every request. */
     public ReplicaStatus status() throws IOException {
-        List<String> warnings = monitors.map(Monitors::warnings).orElse(List.of());
-        return statusReader.read(node.running().division(), consensus.primary(), warnings);
+        return statusReader.read(node.running().division(), consensus.primary(), monitors);
     }
 
     /**
-     * Digest of the state. For a later revision, every broker returns the digest of exactly that one.
-     *
-     * @return completes when the revision has been applied, or exceptionally with {@link ReplicationException}
+     * Digest of the state, once the revision has been applied; for a later revision, that of exactly this one. May fail
+     * with {@link ReplicationException}.
      */
     public CompletionStage<StateDigestAt> digest(long minRevision, Deadline deadline) {
         return digests.at(minRevision, deadline);

@@ -1,6 +1,8 @@
 package io.usher.node.replication.raft;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicaStatus;
 import io.usher.node.replication.ReplicaStatus.PeerContact;
@@ -45,23 +47,24 @@ final class StatusReader {
 
     /**
      * @param primary current primary, as far as this broker knows
-     * @param monitored the warnings of the monitors
+     * @param monitors empty until they have started
      */
-    ReplicaStatus read(RaftServer.Division division, Optional<BrokerId> primary, List<String> monitored)
+    ReplicaStatus read(RaftServer.Division division, Optional<BrokerId> primary, Optional<Monitors> monitors)
             throws IOException {
         DivisionInfo info = division.getInfo();
-        List<String> warnings = new ArrayList<>(monitored);
+        List<Condition> conditions =
+                new ArrayList<>(monitors.map(Monitors::conditions).orElse(List.of()));
         int voters = members.now().voters().size();
         if (voters == 1) {
-            warnings.add("this site has one broker: it is not highly available");
+            conditions.add(ConditionType.REDUNDANCY.of("this site has one broker: it is not highly available"));
         } else if (voters > 0 && voters % 2 == 0) {
-            warnings.add("this site has " + voters + " voters, which is no safer than " + (voters - 1)
-                    + "; add or remove one");
+            conditions.add(ConditionType.REDUNDANCY.of("this site has " + voters + " voters, which is no safer than "
+                    + (voters - 1) + "; add or remove one"));
         }
         if (primary.isEmpty()) {
             // With a primary, the other brokers do reach this one, perhaps by another name or through address
             // translation.
-            movedFrom().ifPresent(warnings::add);
+            movedFrom().map(ConditionType.MEMBERSHIP::of).ifPresent(conditions::add);
         }
         return new ReplicaStatus(
                 self,
@@ -73,7 +76,7 @@ final class StatusReader {
                 snapshots.publishedIndex(),
                 peers(division),
                 storage.space(),
-                warnings);
+                conditions);
     }
 
     /** The other brokers look for a broker at the address under which it was added. */

@@ -33,6 +33,7 @@ import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.ApiServerSettings.Tls;
 import io.usher.node.api.server.Health;
+import io.usher.node.condition.Condition;
 import io.usher.node.config.Address;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.enrollment.EnrollmentException;
@@ -239,7 +240,7 @@ class ExpiredCertificateTest {
     }
 
     private String warnings() {
-        return String.join("\n", read(SecurityWarnings::of));
+        return String.join("\n", Condition.texts(read(SecurityWarnings::of)));
     }
 
     private <T> T read(Function<BrokerView, T> query) {

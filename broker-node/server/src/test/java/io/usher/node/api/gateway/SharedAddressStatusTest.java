@@ -14,6 +14,7 @@ import io.usher.core.model.gateway.GatewayState;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.gateway.VirtualIpState;
 import io.usher.core.model.gateway.VirtualIpStatus;
+import io.usher.node.condition.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +26,14 @@ class SharedAddressStatusTest {
         SharedAddressStatus status = status(gateway("a", HOLDER, 0, 100), gateway("b", HOLDER, 101, 121));
 
         assertThat(status.toProto().orElseThrow().getHoldersList()).containsExactly("gateways/b");
-        assertThat(status.warnings()).isEmpty();
+        assertThat(status.conditions()).isEmpty();
     }
 
     @Test
     void warnsWhenAHolderStillReportsAfterAnotherTookOver() {
         assertThat(status(gateway("a", HOLDER, 0, 110), gateway("b", HOLDER, 101, 101))
-                        .warnings())
+                        .conditions())
+                .extracting(Condition::text)
                 .singleElement()
                 .asString()
                 .contains("held by several gateways (a, b)");
@@ -40,7 +42,8 @@ class SharedAddressStatusTest {
     @Test
     void warnsOfAGatewayWithoutKeepalived() {
         assertThat(status(gateway("a", HOLDER, 0, 9), gateway("b", FAILED, 9, 9))
-                        .warnings())
+                        .conditions())
+                .extracting(Condition::text)
                 .singleElement()
                 .asString()
                 .contains("gateway b", "keepalived is not running");
@@ -51,11 +54,13 @@ class SharedAddressStatusTest {
         Gateway holder = gateway("a", HOLDER, 0, 9);
         Gateway outside = gateway("b", NONE, 9, 9);
 
-        assertThat(status(holder, outside).warnings())
+        assertThat(status(holder, outside).conditions())
+                .extracting(Condition::text)
                 .singleElement()
                 .asString()
                 .contains("(b) are in another subnet");
-        assertThat(status(holder, outside, gateway("c", STANDBY, 9, 9)).warnings())
+        assertThat(status(holder, outside, gateway("c", STANDBY, 9, 9)).conditions())
+                .extracting(Condition::text)
                 .isEmpty();
     }
 

@@ -61,6 +61,18 @@ class ServiceGateTest {
         assertThat(asked(AgentServiceGrpc.getConnectMethod())).isEqualTo("served");
     }
 
+    @Test
+    void aStalledBrokerEndsItsStreamsAndTakesNoWatch() {
+        gate.endStalledStreams();
+        assertThat(ended).isEmpty();
+
+        gate.stalledIf(() -> true).endStalledStreams();
+
+        assertThat(ended).containsExactly("clients", "agents");
+        assertThat(asked(SessionServiceGrpc.getWatchSessionsMethod())).contains("UNAVAILABLE", "cut off");
+        assertThat(asked(SessionServiceGrpc.getGetSessionMethod())).isEqualTo("served");
+    }
+
     private <Q, A> String asked(MethodDescriptor<Q, A> method) {
         Asked<Q, A> call = new Asked<>(method);
         gate.interceptCall(call, new Metadata(), (served, headers) -> {

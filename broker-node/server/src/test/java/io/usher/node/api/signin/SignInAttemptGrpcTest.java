@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status.Code;
+import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordSignInFailures;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
@@ -22,6 +24,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Attempts to sign in, as portals report them. */
 class SignInAttemptGrpcTest {
@@ -102,6 +106,23 @@ class SignInAttemptGrpcTest {
             assertThat(refused.code()).isEqualTo(Code.INVALID_ARGUMENT);
             assertThat(refused.toString()).doesNotContain("my password");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, WRONG_PASSWORD", "6, ACCOUNT_LOCKED"})
+    void aLockedAccountIsRecordedInTheTermsOfTheFeatureLevel(int level, Reason recorded) {
+        site.broker.apply(new RaiseFeatureLevel(new FeatureLevel(level)));
+
+        site.attempts.finishSignInAttempt(FinishSignInAttemptRequest.newBuilder()
+                .setAttemptId(UUID.randomUUID().toString())
+                .setOutcome(FinishSignInAttemptRequest.Outcome.OUTCOME_WRONG_PASSWORD)
+                .setAccountProblem(FinishSignInAttemptRequest.AccountProblem.ACCOUNT_PROBLEM_LOCKED)
+                .setAccount("vera")
+                .setClientAddress("192.0.2.9")
+                .build());
+
+        await().untilAsserted(() ->
+                assertThat(failures()).extracting(SignInFailure::reason).containsExactly(recorded));
     }
 
     private List<SignInFailure> failures() {

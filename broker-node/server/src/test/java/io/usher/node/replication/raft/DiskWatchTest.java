@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.usher.node.replication.raft.DiskWatch.Reading;
+import io.usher.node.replication.storage.DiskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,6 +107,23 @@ class DiskWatchTest {
         } finally {
             log.detachAppender(said);
         }
+    }
+
+    @Test
+    void callsADiskSlowAfterThreeSlowWritesAndForAMinute() {
+        List<DiskState> states = new ArrayList<>();
+        for (long flushed = 10; flushed < 13; flushed++) {
+            reading = new Reading(flushed + 1, flushed, true);
+            tick(12);
+            states.add(watch.state());
+        }
+        assertThat(states).containsExactly(DiskState.FAST, DiskState.FAST, DiskState.SLOW);
+
+        reading = new Reading(13, 13, true);
+        tick(DiskWatch.SLOW_FOR.dividedBy(DiskWatch.TICK) - 12);
+        assertThat(watch.state()).isEqualTo(DiskState.SLOW);
+        tick(12);
+        assertThat(watch.state()).isEqualTo(DiskState.FAST);
     }
 
     private Reading read() throws IOException {

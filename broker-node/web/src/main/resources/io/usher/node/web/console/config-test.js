@@ -5,7 +5,7 @@ import { bdi, element, remark, renew, state } from "./dom.js";
 import { id, sentence } from "./words.js";
 
 /** @typedef {import("./controls.js").Values} Values */
-/** @typedef {{ title: string, failed: boolean, detail: string }} Step */
+/** @typedef {{ title: string, failed: boolean, warning: boolean, detail: string }} Step */
 /** @typedef {{ machine: string, steps: Step[], user: string, groups: string[] }} Result */
 
 // A test may wait for several servers that do not answer.
@@ -130,8 +130,8 @@ function report(results) {
   const keyOf = (/** @type {Result} */ result) => JSON.stringify({ ...result, machine: "" });
   return [...new Map(results.map((result) => [keyOf(result), result]))].map(([key, { steps, user, groups }]) => [
     element("h3", null, "On ", results.filter((one) => keyOf(one) === key).map((one) => id(one.machine)).join(", ")),
-    element("ul", { class: "findings" }, steps.map(({ title, failed, detail }) => element("li", null,
-      state(failed ? "bad" : "good", [bdi(title), failed && ": failed"]),
+    element("ul", { class: "findings" }, steps.map(({ title, failed, warning, detail }) => element("li", null,
+      state(failed ? "bad" : warning ? "warning" : "good", [bdi(title), failed && ": failed"]),
       detail && element("small", null, bdi(detail))))),
     user && element("p", null, "Groups of ", bdi(user), ": ", bdi(groups.join(", ") || "none"))
   ]);

@@ -136,6 +136,7 @@ export const MESSAGES = {
   "AccessTotal": {
     "key": "text", "users": "number", "signIns": "number", "failedSignIns": "number", "launches": "number",
     "refusedLaunches": "number", "connections": "number", "connected": "span", "lastTime": "time",
+    "failedLogons": "number",
   },
   "Action": {
     "name": "text", "kind": "text", "session": "text", "host": "text", "user": "text", "title": "text", "text": "text",
@@ -173,7 +174,7 @@ export const MESSAGES = {
     "version": "text", "buildCommit": "text", "diskFreeBytes": "number", "diskUsedBytes": "number",
     "snapshotIndex": "number", "error": "text", "warnings": "text[]", "group": "text", "highestFeatureLevel": "number",
     "powerDrivers": "text[]", "unfollowedSections": "UnfollowedSections", "clockTime": "time", "logTime": "time",
-    "backups": "BackupStatus",
+    "backups": "BackupStatus", "conditions": "SiteCondition[]",
   },
   "CallerIdentity": {"identity": "text", "names": "text[]", "roles": "text[]", "subject": "text", "address": "text"},
   "CancelQueueEntryResponse": {"header": "ResponseHeader"},
@@ -255,7 +256,7 @@ export const MESSAGES = {
   "GetClusterStatusResponse": {
     "header": "ResponseHeader", "siteId": "text", "brokers": "BrokerStatus[]", "hasQuorum": "flag",
     "featureLevel": "number", "attainableFeatureLevel": "number", "warnings": "text[]",
-    "sharedAddress": "SharedAddress",
+    "sharedAddress": "SharedAddress", "conditions": "SiteCondition[]",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "GetLoadHistoryResponse": {"header": "ResponseHeader", "step": "span", "intervals": "LoadInterval[]"},
@@ -449,6 +450,10 @@ export const MESSAGES = {
     "disconnectedTimeout": "span", "featureLevel": "number", "clientZones": "ClientZone[]", "userDomains": "text",
     "domainAliases": "DomainAlias[]",
   },
+  "SiteCondition": {
+    "type": "text", "severity": "text", "subjects": "text[]", "cause": "text", "remedy": "text", "startTime": "time",
+    "message": "text",
+  },
   "SiteConfig": {"sections": "SiteConfigSection[]", "etag": "text"},
   "SiteConfigMachine": {"machine": "text", "section": "text", "state": "text", "detail": "text"},
   "SiteConfigSection": {
@@ -463,7 +468,7 @@ export const MESSAGES = {
   "SiteConfigTestResult": {
     "machine": "text", "steps": "SiteConfigTestResult.Step[]", "user": "text", "groups": "text[]",
   },
-  "SiteConfigTestResult.Step": {"title": "text", "failed": "flag", "detail": "text"},
+  "SiteConfigTestResult.Step": {"title": "text", "failed": "flag", "detail": "text", "warning": "flag"},
   "StartBackupsResponse": {"header": "ResponseHeader", "unreachableBrokers": "text[]"},
   "StartHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "StopHostResponse": {"header": "ResponseHeader", "host": "Host"},

@@ -1,4 +1,5 @@
 // Finds the problems of the site in its figures, and describes them in sentences.
+import { conditionTroubles } from "./conditions.js";
 import { clock, count, id, many } from "./words.js";
 
 // Log entries: a larger lag is more than a short pause.
@@ -12,8 +13,8 @@ export function troubles(status, pools) {
   const found = [
     ...status.hasQuorum ? [] : [leaderless(status)],
     ...ofBrokers(status),
-    ...status.warnings.map((text) => ({ level: "warning", text })),
-    ...warnings(status.brokers),
+    ...conditionTroubles(status)
+      ?? [...status.warnings.map((text) => ({ level: "warning", text })), ...warnings(status.brokers)],
     ...pools.flatMap(ofPool)
   ];
   return found.sort((one, other) => rank(one.level) - rank(other.level));

@@ -9,7 +9,7 @@ import { clock, count, id, plain } from "./words.js";
  *   clientName: string, gateway: string, resource: string, host: string, session: string, detail: string,
  *   count: number }} AccessEvent
  * @typedef {{ key: string, users: number, signIns: number, failedSignIns: number, launches: number,
- *   refusedLaunches: number, connections: number, connected: number, lastTime: number }} Total
+ *   refusedLaunches: number, failedLogons: number, connections: number, connected: number, lastTime: number }} Total
  */
 
 /**
@@ -20,6 +20,14 @@ import { clock, count, id, plain } from "./words.js";
 /** @param {string} word such as no-seat */
 export function spoken(word) {
   return word.replaceAll("-", " ").replace(/^sign (in|out)/, "sign-$1");
+}
+
+/**
+ * Such as "no account on h1".
+ * @param {AccessEvent} event
+ */
+export function logonFailure({ detail, host }) {
+  return `${detail === "no-home" ? "no home folder" : spoken(detail)} on ${id(host)}`;
 }
 
 /** @param {AccessEvent} event */
@@ -35,7 +43,11 @@ function what({ kind }) {
  * "carol asked to watch: declined" for a request of the help desk.
  * @param {AccessEvent} event
  */
-function why({ kind, detail, clientName, count: times }) {
+function why(event) {
+  const { kind, detail, clientName, count: times } = event;
+  if (kind === "KIND_LOGON_FAILED") {
+    return logonFailure(event);
+  }
   if (kind === "KIND_SHADOW") {
     const [mode, answer] = detail.split("-");
     const helper = identityName(clientName) || "The help desk";
@@ -73,6 +85,7 @@ export function totalColumns(by, totals) {
     ...by === "user" || by === "day" ? signIns : [],
     number("Launches", ({ launches }) => count(launches)),
     number("Refused", ({ refusedLaunches }) => burden(refusedLaunches)),
+    number("Failed logons", ({ failedLogons }) => burden(failedLogons)),
     number("Connections", ({ connections }) => count(connections)),
     {
       head: "Hours", kind: "level", cell: ({ connected }) => [bar(connected / longest), (connected / 3600).toFixed(1)]

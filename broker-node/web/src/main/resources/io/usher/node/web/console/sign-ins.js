@@ -4,7 +4,7 @@ import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, remark, state, table } from "./dom.js";
-import { EVENT_COLUMNS, spoken } from "./report-rows.js";
+import { EVENT_COLUMNS, logonFailure, spoken } from "./report-rows.js";
 import { readFactors } from "./second-factor.js";
 import { clock, isolated, plain } from "./words.js";
 
@@ -17,7 +17,9 @@ import { clock, isolated, plain } from "./words.js";
 
 const WEEK = 7 * 24 * 3_600_000;
 const LATEST = 10;
-export const FAILURES = ["KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED"];
+export const FAILURES = [
+  "KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_LOGON_FAILED"
+];
 
 /** @type {import("./report-rows.js").Column<SignIn>[]} */
 const COLUMNS = [
@@ -78,13 +80,16 @@ export async function latestEvents(wanted, period, pageSize) {
 }
 
 /**
- * Why the latest attempt to sign in failed, if it did.
+ * Why the latest attempt to sign in, or a logon since, failed, if it did.
  * @param {Attempts | false | undefined} attempts
  */
 export function signInProblem(attempts) {
   const latest = attempts && attempts.events?.find(({ kind }) => kind !== "KIND_LAUNCH_REFUSED");
   if (!latest || latest.kind === "KIND_SIGN_IN") {
     return false;
+  }
+  if (latest.kind === "KIND_LOGON_FAILED") {
+    return state("warning", `A logon failed (${clock(latest.eventTime)}): ${logonFailure(latest)}.`);
   }
   const reason = {
     KIND_SECOND_FACTOR_MISSING: "no second factor has been entered",

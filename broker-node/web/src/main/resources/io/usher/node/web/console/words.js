@@ -34,7 +34,8 @@ export const WORDS = {
     "CAUSE_PROGRAM": "health program fails",
     "CAUSE_UNREACHABLE": "unreachable",
     "CAUSE_LOGONS_FAILING": "logons fail",
-    "CAUSE_UNTRUSTED_IDENTITY": "identity changed"
+    "CAUSE_UNTRUSTED_IDENTITY": "identity changed",
+    "CAUSE_NOT_SET_UP": "not set up"
   },
   "Power.Cause": {
     "CAUSE_UNSPECIFIED": "",

@@ -49,7 +49,8 @@ setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), scree
 // The first click is the one that has loaded this page.
 for (let clicked = 0; ; clicked = performance.now()) {
   const idle = new IdleTimer();
-  const reason = await work(new Logon(clicked), idle).catch(reasonOf);
+  const retries = new Retries();
+  const reason = retries.explain(await work(new Logon(clicked), idle, retries).catch(reasonOf));
   idle.stop();
   dropPicture();
   const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
@@ -75,9 +76,8 @@ function reasonOf(error) {
 }
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
-async function work(logon, idle) {
+async function work(logon, idle, retries) {
   let seat = await obtainSeat(opening);
-  const retries = new Retries();
   for (;;) {
     const end = await attemptLogon(logon, opening, seat, (watch) => connect(seat, logon, watch, idle));
     const { reason, wasShown } = await explain(seat, end);

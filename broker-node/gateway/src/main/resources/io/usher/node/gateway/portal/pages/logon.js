@@ -4,22 +4,31 @@ import { LAUNCH_FAILED, LogonWatch, NO_DESKTOP } from "./logon-watch.js";
 import { withFailover } from "./retry.js";
 
 /** @typedef {import("./logon-watch.js").Seat} Seat */
-/** @typedef {{ released?: boolean, denied?: boolean, started?: boolean, cause?: string }} Verdict */
+/**
+ * @typedef {{ released?: boolean, denied?: boolean, started?: boolean, cause?: string, host?: string,
+ *   lastHost?: boolean }} Verdict
+ */
 
 export const OTHER_HOST = "other_host";
 /** Begins the reason for a session that still runs on a host that does not work. */
 export const KEPT = "kept:";
+/** Separates a reason from the name of the host that it is about. */
+export const ON_HOST = "@";
 
 const MAX_ATTEMPTS = 3;
 // A success is reported late, because a desktop that fails to start has a picture too.
 const SUCCESS_DELAY = 5_000;
+// Another attempt on the same host cannot help.
+const ACCOUNT_FAILURES = ["no_account", "no_home"];
 // Reasons that may not apply to another host.
 const HOST_FAILURES = [
-  "host_closed", "host_unreachable", "host_is_lost", "host_certificate", "host_prepares_no_logons", "no_account",
+  "host_closed", "host_unreachable", "host_is_lost", "host_certificate", "host_prepares_no_logons", ...ACCOUNT_FAILURES,
   "session_not_found", "protocol", "timeout", LAUNCH_FAILED, NO_DESKTOP
 ];
 // Refusals by an agentless host. The gateway has reported them, and has ended the session if it was new.
 const REFUSALS = ["windows_logon_denied", "host_refused", "host_licensing", "host_redirected", "host_needs_client"];
+// Reasons that are final, and that only this page can report for the help desk.
+const UNREPORTED = ["account_locked", "nla_failed", "host_tls_too_old"];
 
 export class Logon {
   #clicked;
@@ -84,6 +93,9 @@ export class Logon {
       this.#clicked = performance.now();
       return undefined;
     }
+    if (UNREPORTED.includes(reason)) {
+      await report("logon-failed", { launch, reason });
+    }
     if (!HOST_FAILURES.includes(reason)) {
       return undefined;
     }
@@ -97,11 +109,14 @@ export class Logon {
    * @param {Verdict} verdict
    * @param {string} reason
    */
-  #decide({ released, denied, started, cause }, reason) {
+  #decide({ released, denied, started, cause, host, lastHost }, reason) {
     if (denied) {
       return "host_password_refused";
     }
     const isLast = ++this.#failures >= MAX_ATTEMPTS;
+    if (ACCOUNT_FAILURES.includes(reason) && host && (isLast || lastHost || !released)) {
+      return reason + ON_HOST + host;
+    }
     if (released) {
       const next = isLast ? cause || reason : OTHER_HOST;
       return this.#isReturn ? undefined : next;

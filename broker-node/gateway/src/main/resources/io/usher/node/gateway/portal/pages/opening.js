@@ -6,7 +6,7 @@ import { offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
 import { IDLE } from "./idle.js";
 import { hasLoggedOff } from "./log-off.js";
-import { KEPT } from "./logon.js";
+import { KEPT, ON_HOST } from "./logon.js";
 import { LAUNCH_FAILED } from "./logon-watch.js";
 import { problem, text } from "./texts.js";
 
@@ -25,7 +25,7 @@ const REPORT_TIMEOUT = 5_000;
 const MAX_LATE_REPORTS = 60;
 
 // Reasons for which a connection ends: the session is gone, or it runs without this page.
-const GONE = ["ended", "ending", "not_started"];
+const GONE = ["ended", "ending", "not_started", "host_restarted"];
 const DETACHED = ["taken_over", "disconnected", IDLE];
 // Reasons for which the brokers refuse the return to a session.
 const NO_RETURN = ["session_not_found", "host_is_lost"];
@@ -211,6 +211,10 @@ export class Opening {
     if (reason.startsWith(KEPT)) {
       return [text("sessionKept"), problem(reason.slice(KEPT.length)), text("tryAgain")];
     }
+    if (reason.includes(ON_HOST)) {
+      const [cause, host] = reason.split(ON_HOST);
+      return [text("notConnected"), `${problem(cause)} ${text("onHost", { host })}`, text("tryAgain")];
+    }
     if (NO_RETURN.includes(reason)) {
       return [text(reason === "host_is_lost" ? "notConnected" : "notRunning"), problem(reason), text("startAgain")];
     }
@@ -222,7 +226,7 @@ export class Opening {
       const hadDesktop = this.#shown().some((id) => descriptions.get(id)?.kind !== "application");
       return [text("over"), hadDesktop ? problem(reason) : text("applicationsClosed"), text("openAgain")];
     }
-    return reason === "ending" || DETACHED.includes(reason)
+    return reason === "ending" || reason === "host_restarted" || DETACHED.includes(reason)
       ? [text("over"), problem(reason), text("openAgain")]
       : [text("notConnected"), problem(reason), text("tryAgain")];
   }

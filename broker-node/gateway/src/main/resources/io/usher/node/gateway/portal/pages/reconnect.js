@@ -5,6 +5,8 @@ import { settledState } from "./launch.js";
 import { backOff } from "./retry.js";
 import { text } from "./texts.js";
 
+/** The reason for a session that has ended together with the host's agent. */
+const HOST_RESTARTED = "host_restarted";
 /** States of a launch after which connecting again would undo what the user or an administrator did. */
 export const FINAL = ["taken_over", "ending", "ended"];
 /** The reason for a connection that went away together with the host's agent. */
@@ -72,6 +74,14 @@ export class Retries {
   mayBeUpgrading(reason) {
     return this.#hasAgentStopped && reason === "host_is_lost";
   }
+
+  /**
+   * A session outlives a restart of its agent, but not one of its host.
+   * @param {string} reason why the page has given up
+   */
+  explain(reason) {
+    return this.#hasAgentStopped && ["ended", "session_not_found"].includes(reason) ? HOST_RESTARTED : reason;
+  }
 }
 
 /**
@@ -85,6 +95,10 @@ export async function whyTheHostClosed(seat) {
   if (FINAL.includes(await settledState(seat)) || await isHostListening(seat)) {
     await settledState(seat, ["connected"], 3 * REPORT_DELAY);
     const state = await settledState(seat, ["disconnected"], REPORT_DELAY);
+    // A host that shuts down may end its sessions before its agent.
+    if (state === "ended" && !await isHostListening(seat)) {
+      return HOST_RESTARTED;
+    }
     return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
   }
   return AGENT_STOPPED;

@@ -1,21 +1,26 @@
 package io.usher.node.command.setup;
 
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.siteconfig.section.NotificationsSection;
 import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.ListRoleGrantsRequest;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.SecuritySettings;
+import io.usher.proto.v1.SiteConfigServiceGrpc;
+import io.usher.proto.v1.SiteConfigValue;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateSecuritySettingsRequest;
+import io.usher.proto.v1.UpdateSiteConfigRequest;
 
 /**
- * Makes a new site strict. It must run before roles are granted: a site that has any is in use, and keeps its rules.
+ * Makes a new site strict, and has it send its conditions. It must run before roles are granted: a site that has any is
+ * in use, and keeps its rules.
  */
-record StrictSecurity(LocalBroker site) implements SetupStep {
+record NewSiteSettings(LocalBroker site) implements SetupStep {
 
     @Override
     public String what() {
-        return "choose the security settings";
+        return "choose the security and notification settings";
     }
 
     @Override
@@ -35,6 +40,13 @@ record StrictSecurity(LocalBroker site) implements SetupStep {
     @Override
     public void run() {
         try (BrokerClient broker = site.connect()) {
+            var unusedConfig = broker.call(
+                    SiteConfigServiceGrpc.getUpdateSiteConfigMethod(),
+                    UpdateSiteConfigRequest.newBuilder()
+                            .addChanges(SiteConfigValue.newBuilder()
+                                    .setKey(NotificationsSection.CONDITIONS.name())
+                                    .addValues("true"))
+                            .build());
             var unused = broker.call(
                     SiteServiceGrpc.getUpdateSecuritySettingsMethod(),
                     UpdateSecuritySettingsRequest.newBuilder()

@@ -1,0 +1,75 @@
+package io.usher.node.notice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.SiteId;
+import io.usher.node.api.NotificationMessages;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.ListedCondition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ConditionAlertsTest {
+    private static final ListedCondition DIRECTORY =
+            listed(ConditionType.DIRECTORY_UNAVAILABLE, "no directory; start it");
+
+    private final List<String> sent = new ArrayList<>();
+    private Optional<String> failure = Optional.empty();
+    private Instant now = Instant.EPOCH;
+    private final DeliveryHealth health = new DeliveryHealth(() -> now);
+    private final ConditionAlerts alerts = new ConditionAlerts(
+            new NotificationMessages(new SiteId("bremen"), new BrokerId("b1")), health.recording(message -> {
+                sent.add(now.getEpochSecond() + " " + message.text());
+                return failure;
+            }));
+
+    @Test
+    void sendsWhatLastsOnceAndResolvesItAfterItHasStayedAway() {
+        run(60, true, DIRECTORY, listed(ConditionType.DISK_SLOW, "slow"), listed(ConditionType.REDUNDANCY, "advice"));
+        run(30, true);
+        run(310, true, DIRECTORY, listed(ConditionType.REDUNDANCY, "advice"));
+        run(100, false);
+
+        assertThat(sent)
+                .containsExactly(
+                        "30 Problem in site bremen: no directory; start it",
+                        "450 Resolved in site bremen: no directory");
+    }
+
+    @Test
+    void aSecondaryOrASiteThatHasNotOptedInSendsNothing() {
+        run(600, false, DIRECTORY);
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aFailedDeliveryIsAConditionUntilARetrySucceeds() {
+        failure = Optional.of("the mail server refused the connection");
+        run(60, true, DIRECTORY);
+        assertThat(Condition.texts(health.conditions()))
+                .singleElement()
+                .asString()
+                .contains(failure.get());
+
+        failure = Optional.empty();
+        run(600, true, DIRECTORY);
+        assertThat(sent).hasSize(2).last().asString().startsWith("150 Problem");
+        assertThat(health.conditions()).isEmpty();
+    }
+
+    private void run(int seconds, boolean mayRaise, ListedCondition... present) {
+        for (int i = 0; i < seconds; i += 10) {
+            alerts.update(List.of(present), mayRaise, now);
+            now = now.plusSeconds(10);
+        }
+    }
+
+    private static ListedCondition listed(ConditionType type, String text) {
+        return new ListedCondition(type.of(text), List.of(Condition.SITE), text, Instant.EPOCH);
+    }
+}
