@@ -133,6 +133,13 @@ class DesktopSessionTest(HelperTest):
         self.window("usher-message")
         self.window("editor")
 
+    def test_a_desktop_that_exits_with_0_before_any_window_has_failed(self):
+        self.set_desktop(self.script("desktop", "echo 'Another session manager is already running' >&2"))
+        self.start()
+        self.send(type="desktop", launch="1", resource="desktop")
+        self.window("usher-message")
+        self.assertEqual(0, self.await_state(handled="1", running=[])["failure"]["exitCode"])
+
     def test_a_log_off_ends_the_session_before_the_window_manager_was_noticed(self):
         self.script("wmctrl", '[ "$1" != -m ] && exec /usr/bin/wmctrl "$@"')
         self.script("xprop", '[ "$2" != -id ] || echo yes >window-seen; exec /usr/bin/xprop "$@"')

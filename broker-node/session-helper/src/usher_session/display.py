@@ -59,6 +59,7 @@ class WindowWatcher:
 
     def __init__(self, events: Events, on_display_lost: Callback) -> None:
         self._listed: set[int] = set()
+        self.has_seen_window = False
         self._windows: dict[int, Window] = {}
         # -f creates the atom. Without it, xprop never reports a property that did not exist when it started.
         self._spy = subprocess.Popen(
@@ -94,6 +95,7 @@ class WindowWatcher:
         events.post(on_display_lost)
 
     def _list_changed(self, listed: list[int]) -> None:
+        self.has_seen_window = self.has_seen_window or bool(listed)
         for window in listed:
             if window not in self._listed and (properties := _properties_of(window)):
                 self._add(_describe(window, properties))

@@ -134,7 +134,8 @@ class Session:
     def _desktop_exited(self, exit_code: int, error: str, was_ready: bool) -> None:
         # The desktop's own windows do not count: the user may log off before the window manager has been noticed.
         has_applications = self._was_busy_before_desktop or self._applications.in_phase(Phase.STARTING)
-        if was_ready or (exit_code == 0 and not has_applications):
+        # Xfce also exits with 0, before any window, if its user is logged on elsewhere on this host.
+        if was_ready or (exit_code == 0 and self._watcher.has_seen_window and not has_applications):
             _end(f"the desktop exited with code {exit_code}")
         # A desktop that cannot start must not cost the user the open applications.
         logging.warning("the desktop did not start (exit code %d): %s", exit_code, error)

@@ -53,6 +53,9 @@ final class LogonWatch {
     /** The logons whose password xrdp has accepted. */
     private final Set<SessionId> authenticated = new TreeSet<>();
 
+    /** The logons of RDP clients for which a refusal has been recorded. */
+    private final Set<SessionId> denied = new TreeSet<>();
+
     private Set<Long> daemons = Set.of();
     private List<HealthProblem> problems = List.of();
     private List<HealthProblem> reported = List.of();
@@ -92,6 +95,10 @@ final class LogonWatch {
     /** Records the outcome of a logon. While the brokers are away, later ones are dropped. */
     void ended(SessionId session, LogonOutcome outcome) {
         logons.remove(session);
+        record(session, outcome);
+    }
+
+    private void record(SessionId session, LogonOutcome outcome) {
         if (outcome == LogonOutcome.LOGON_OUTCOME_NO_DESKTOP || outcome == LogonOutcome.LOGON_OUTCOME_NO_RESPONSE) {
             monitor.ifPresent(HealthMonitor::suspect);
         }
@@ -112,6 +119,7 @@ final class LogonWatch {
         }
         poll();
         authenticated.retainAll(logons.keySet());
+        denied.retainAll(logons.keySet());
         if (logons.isEmpty()) {
             return;
         }
@@ -122,16 +130,22 @@ final class LogonWatch {
             if (entry == null) {
                 logons.remove(session);
             } else if (presence.isArriving(session)) {
-                failure(session, xrdp, now)
-                        .filter(outcome -> logon.isOfPortal())
-                        .ifPresent(outcome -> abort(session, outcome));
+                failure(session, xrdp, now).ifPresent(outcome -> failed(session, logon, outcome));
             } else {
                 followDesktop(session, logon.withDesktop(now), entry, now);
             }
         });
     }
 
-    /** The user of an RDP client can read xrdp's message and try again, so this applies to portals only. */
+    /** The user of an RDP client can read xrdp's message and try again, so that client stays. */
+    private void failed(SessionId session, Logon logon, LogonOutcome outcome) {
+        if (logon.isOfPortal()) {
+            abort(session, outcome);
+        } else if (outcome == LogonOutcome.LOGON_OUTCOME_DENIED && denied.add(session)) {
+            record(session, outcome);
+        }
+    }
+
     private Optional<LogonOutcome> failure(SessionId session, XrdpStatus xrdp, Duration now) {
         if (presence.isLoggedSinceArrival(session, xrdp.accepted())) {
             authenticated.add(session);

@@ -76,12 +76,13 @@ class AgentHealthTest {
     void letsTheUserOfAnRdpClientTypeAgainAndReportsTheDesktopThatLasts() {
         fixture.xrdpStatus = new XrdpStatus(Set.of(), true, Map.of(), Map.of(), ALICE_FROM_NOW_ON, Map.of());
         CompletableFuture<Void> closed = logOn();
-        awaitObservations();
+        fixture.sleep(Duration.ofSeconds(3));
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED);
         fixture.sessions.arrive(new UserName("alice"));
         awaitObservations();
         fixture.sleep(Duration.ofSeconds(5));
 
-        awaitOutcome(LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED, LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
         assertThat(closed).isNotDone();
     }
 
@@ -151,7 +152,7 @@ class AgentHealthTest {
         await().until(() -> fixture.looks.get() > looks + 3);
     }
 
-    private void awaitOutcome(LogonOutcome expected) {
+    private void awaitOutcome(LogonOutcome... expected) {
         await().untilAsserted(() -> assertThat(Stream.of(fixture.broker, fixture.other)
                         .flatMap(broker -> broker.heard(MessageCase.INVENTORY).stream())
                         .flatMap(message -> message.getInventory().getHealth().getLogonsList().stream())

@@ -52,7 +52,7 @@ public final class HealthMonitor {
         Duration now = clock.sinceBoot();
         checks.forEach(tracked -> tracked.poll(now));
         return checks.stream()
-                .flatMap(tracked -> tracked.problem.stream())
+                .flatMap(tracked -> tracked.history.problem().stream())
                 .limit(HealthReport.MAX_PROBLEMS)
                 .toList();
     }
@@ -67,6 +67,7 @@ public final class HealthMonitor {
         Map<String, CompletableFuture<CheckResult>> results = new LinkedHashMap<>();
         Duration now = clock.sinceBoot();
         for (Tracked tracked : checks) {
+            tracked.poll(now);
             if (tracked.run.isDone()) {
                 tracked.start(now);
             }
@@ -82,21 +83,27 @@ public final class HealthMonitor {
     /** Guarded by the monitor. */
     private final class Tracked {
         private final HealthCheck check;
+        private final CheckHistory history;
         private CompletableFuture<CheckResult> run = CompletableFuture.completedFuture(CheckResult.passed(""));
         private Optional<Duration> started = Optional.empty();
-        private Optional<HealthProblem> problem = Optional.empty();
+        private boolean isRecorded = true;
         private boolean isSuspected;
 
         Tracked(HealthCheck check) {
             this.check = check;
+            this.history = new CheckHistory(check.name());
         }
 
         void poll(Duration now) {
             if (isOverdue(now)) {
-                take(check.timedOut());
+                history.add(check.timedOut(), now);
             } else if (run.isDone()) {
-                take(run.join());
-                if (hasElapsed((isSuspected || problem.isPresent()) ? RETRY_INTERVAL : check.interval(), now)) {
+                if (!isRecorded) {
+                    history.add(run.join(), now);
+                    isRecorded = true;
+                }
+                if (hasElapsed(
+                        (isSuspected || history.problem().isPresent()) ? RETRY_INTERVAL : check.interval(), now)) {
                     start(now);
                 }
             }
@@ -113,27 +120,11 @@ public final class HealthMonitor {
         void start(Duration now) {
             started = Optional.of(now);
             isSuspected = false;
+            isRecorded = false;
             run = CompletableFuture.supplyAsync(check.probe(), threads).exceptionally(defect -> {
                 LOG.error("could not run the health check '{}'", check.name(), defect);
                 return CheckResult.passed("not checked; the agent's log says why");
             });
-        }
-
-        /**
-         * The first detail of a cause stays: one that changes with each run would write to the site's log each time.
-         */
-        private void take(CheckResult result) {
-            if (result.cause().equals(problem.map(HealthProblem::getCause))) {
-                return;
-            }
-            problem = result.cause()
-                    .map(cause -> HealthProblem.newBuilder()
-                            .setCause(cause)
-                            .setDetail(result.detail())
-                            .build());
-            problem.ifPresentOrElse(
-                    found -> LOG.warn("the health check '{}' fails: {}", check.name(), found.getDetail()),
-                    () -> LOG.info("the health check '{}' passes again", check.name()));
         }
     }
 }

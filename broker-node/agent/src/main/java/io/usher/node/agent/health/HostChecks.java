@@ -38,6 +38,8 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
         if (isXrdp) {
             checks.add(SesmanCheck.of(
                     new XrdpPorts()::sesmanAddresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
+            SetupCheck.of(SetupCheck.MARKER, HelperSetup.ofThisMachine()::isStartedByXrdp, health.interval())
+                    .ifPresent(checks::add);
         }
         health.directories().forEach(directory -> checks.add(DiskCheck.of(directory, health.minFreeBytes())));
         health.program().ifPresent(program -> checks.add(ProgramCheck.of(program, health.interval())));

@@ -23,11 +23,7 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
         List<Step> steps = new ArrayList<>(List.of(
                 version(),
                 feature("applications", helper.problem()),
-                feature(
-                        "sound",
-                        unless(
-                                extras.hasSound(),
-                                "with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp")),
+                sound(),
                 feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
                 feature("idle timeout", unless(helper.has(XIdleTime.PROGRAM), "install " + XIdleTime.PROGRAM)),
                 feature("screen sharing", sharingProblem())));
@@ -39,9 +35,22 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
             steps.add(HostChecks.warning(
                     "desktops",
                     "xrdp-sesman was restarted, and cannot reconnect users to the displays " + orphans,
-                    "end these desktops on the host once their users have saved their work"));
+                    "each is ended when its user logs on again, or an hour after its last client"));
         }
         return steps;
+    }
+
+    private Step sound() {
+        if (!extras.hasSound()) {
+            return feature(
+                    "sound", Optional.of("with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp"));
+        }
+        return RealtimeKit.hangs(BRIEF::failureOf)
+                ? HostChecks.warning(
+                        "sound",
+                        "rtkit does not answer, so a new session has no sound for 30 seconds",
+                        "run 'systemctl mask rtkit-daemon' on the host")
+                : feature("sound", Optional.empty());
     }
 
     private static Step version() {

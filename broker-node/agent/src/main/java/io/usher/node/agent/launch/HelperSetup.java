@@ -75,6 +75,15 @@ public record HelperSetup(Path sesmanFile, List<Path> searchPath, Path socket) {
                 : Optional.of("install these packages on the host: " + String.join(" ", missing));
     }
 
+    /** False also if xrdp's configuration cannot be read. */
+    public boolean isStartedByXrdp() {
+        try {
+            return isConfigured();
+        } catch (IOException | InvalidPathException e) {
+            return false;
+        }
+    }
+
     private boolean isConfigured() throws IOException {
         String windowManager =
                 SesmanFile.section(SesmanFile.read(sesmanFile), "Globals").getOrDefault("defaultwindowmanager", "");

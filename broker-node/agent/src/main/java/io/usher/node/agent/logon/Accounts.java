@@ -35,6 +35,9 @@ public interface Accounts {
      */
     boolean isLocked(Account account) throws IOException;
 
+    /** Whether an account has no home folder, and gets none at a logon. */
+    boolean lacksHome(Account account) throws IOException;
+
     /** Returns the account of a user of the site, whose name may have a domain or other letter case. */
     default Optional<Account> of(String user, NameForm names) throws IOException {
         for (String name : new LinkedHashSet<>(List.of(user, NameForm.lowerCase(user), names.user(user)))) {

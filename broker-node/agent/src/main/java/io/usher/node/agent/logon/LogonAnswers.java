@@ -203,7 +203,9 @@ public final class LogonAnswers {
         Optional<Account> accepted =
                 verdict instanceof Passwords.Accepted right ? known.named(right.account()) : Optional.empty();
         if (accepted.isEmpty() || accepted.get().uid() == 0) {
-            return answer;
+            return known.isLocked(account.get())
+                    ? answer.setPassword(CheckPasswordResponse.newBuilder().setAccountLocked(true))
+                    : answer;
         }
         LOG.info("accepted account={} for a portal", accepted.get().name());
         return accepted(accepted.get());
@@ -220,7 +222,16 @@ public final class LogonAnswers {
         boolean isLocked = known.isLocked(account)
                 || (!known.localNames().contains(account.name())
                         && passwords.orElseThrow().denies(account.name()));
-        return isLocked ? locked() : accepted(account);
+        if (isLocked) {
+            return locked();
+        }
+        Answer.Builder answer = accepted(account);
+        answer.getPasswordBuilder().setLacksHome(lacksHome(account));
+        return answer;
+    }
+
+    private boolean lacksHome(Account account) throws IOException {
+        return xrdp.isPresent() && accounts.orElseThrow().lacksHome(account);
     }
 
     private Answer.Builder accepted(Account account) throws IOException {
@@ -258,6 +269,7 @@ public final class LogonAnswers {
                         account.get().name());
                 return locked();
             }
+            logon.setLacksHome(desktopOwner.isEmpty() && lacksHome(account.get()));
             Optional<Boolean> isProven = isProven(question, account.get(), names);
             logon.setPasswordRefused(!isProven.orElse(true));
             boolean replacesPassword = isProven.orElse(false) && (desktopOwner.isPresent() || !reusesPassword);

@@ -1,5 +1,6 @@
 package io.usher.node.agent.logon;
 
+import com.google.common.base.CharMatcher;
 import com.sun.jna.Function;
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
@@ -92,6 +93,22 @@ final class NssAccounts implements Accounts {
         Matcher set = UID_MIN.matcher(Files.exists(LOGIN_DEFS) ? read(LOGIN_DEFS) : "");
         long min = set.find() ? Long.parseLong(set.group(1)) : DEFAULT_UID_MIN;
         return account.uid() >= Math.max(1, min) && account.uid() != NOBODY;
+    }
+
+    @Override
+    public boolean lacksHome(Account account) throws IOException {
+        // In struct passwd the home folder follows the name, the hash, two ids and the full name.
+        long offset = 3L * Native.POINTER_SIZE + 2L * Integer.BYTES;
+        Optional<String> home = lookUp(
+                "getpwnam_r",
+                text(account.name()),
+                passwd -> passwd.getPointer(offset).getString(0));
+        // Java cannot name other folders in every locale.
+        return home.filter(CharMatcher.ascii()::matchesAllOf)
+                        .map(Path::of)
+                        .filter(Files::notExists)
+                        .isPresent()
+                && !new PamSessions(Path.of("/etc/pam.d")).mayCreateHome();
     }
 
     /** Only root can read the shadow file. */

@@ -1,5 +1,8 @@
 package io.usher.node.agent.session;
 
+import java.io.IOException;
+import java.util.Optional;
+
 /** Sends signals to processes of the host. An interface so that tests signal no real processes. */
 interface ProcessSignals {
 
@@ -22,5 +25,17 @@ interface ProcessSignals {
                 return ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false);
             }
         };
+    }
+
+    /** Signals a process unless its id belongs to another one by now. */
+    default void send(ProcessTable processes, HostProcess process, boolean isGraceful) throws IOException {
+        Optional<HostProcess> now = processes.read(process.pid());
+        if (now.isPresent() && now.get().startTicks() == process.startTicks()) {
+            if (isGraceful) {
+                terminate(process.pid());
+            } else {
+                kill(process.pid());
+            }
+        }
     }
 }

@@ -34,10 +34,7 @@ final class XrdpDesktops {
             SessionProcess id = SessionProcess.of(session);
             Optional<HostProcess> server = known.containsKey(id) ? Optional.empty() : xrdp.xServer(session);
             if (server.isPresent()) {
-                processes
-                        .withArguments(server.get())
-                        .flatMap(XrdpDesktops::desktop)
-                        .ifPresent(found -> known.put(id, found));
+                processes.withArguments(server.get()).flatMap(Desktop::of).ifPresent(found -> known.put(id, found));
             }
             Desktop desktop = known.get(id);
             if (desktop != null
@@ -47,12 +44,5 @@ final class XrdpDesktops {
             }
         }
         return desktops;
-    }
-
-    private static Optional<Desktop> desktop(HostProcess server) {
-        return server.arguments().stream()
-                .filter(argument -> argument.matches(":\\d{1,6}"))
-                .map(argument -> new Desktop(server, Integer.parseInt(argument.substring(1))))
-                .findFirst();
     }
 }

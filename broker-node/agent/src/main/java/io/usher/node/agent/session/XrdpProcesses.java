@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * confirms its owner and its executable.
  */
 final class XrdpProcesses {
+    private static final long INIT = 1;
     private static final Set<String> X_SERVERS = Set.of("Xorg", "Xvnc", "Xtigervnc", "Xtightvnc", "Xvnc4");
     private static final String CHANNEL_SERVER = "xrdp-chansrv";
     private static final String RDP_SERVER = "xrdp";
@@ -121,6 +122,19 @@ final class XrdpProcesses {
     boolean isOrphaned(HostProcess xServer) {
         HostProcess session = genuine.get(xServer.parent());
         return session != null && !parentName(session).equals(SESSION_MANAGER);
+    }
+
+    /** A restart of xrdp's service ends the session processes since 0.10, and leaves their children to init. */
+    List<HostProcess> parentlessXServers() {
+        return childrenOf(INIT).stream()
+                .filter(process -> X_SERVERS.contains(process.name()))
+                .toList();
+    }
+
+    List<HostProcess> parentlessChannelServers() {
+        return childrenOf(INIT).stream()
+                .filter(process -> process.name().equals(CHANNEL_SERVER))
+                .toList();
     }
 
     Optional<HostProcess> sessionManager() {

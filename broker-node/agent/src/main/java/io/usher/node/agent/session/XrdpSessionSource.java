@@ -42,6 +42,7 @@ public final class XrdpSessionSource implements SessionSource {
 
     private final SystemAccounts accounts = SystemAccounts.ofThisMachine();
     private final XrdpDesktops finder;
+    private final AbandonedDesktops abandoned;
     private final DisplaySockets sockets;
     private final XrdpConnections connections;
     private final ProcessTable processes;
@@ -68,6 +69,7 @@ public final class XrdpSessionSource implements SessionSource {
             Path proc, OwnerNames owners, DisplaySockets.Listing ss, ProcessSignals signals, BootClock clock) {
         this.processes = new ProcessTable(proc, owners);
         this.finder = new XrdpDesktops(processes);
+        this.abandoned = new AbandonedDesktops(processes, signals, clock);
         this.sockets = new DisplaySockets(proc, accounts, ss);
         this.connections = new XrdpConnections(proc, processes, sockets);
         this.signals = signals;
@@ -83,7 +85,7 @@ public final class XrdpSessionSource implements SessionSource {
             log.read(limits.log(), clock.sinceBoot());
             List<Desktop> desktops = finder.find(roles);
             Set<Desktop> attached = sockets.attached(desktops);
-            Map<String, Integer> orphaned = orphans(desktops, roles);
+            Map<String, Integer> orphaned = handleAbandoned(desktops, roles);
             status = roles.status(orphaned, log);
             List<ObservedSession> sessions = new ArrayList<>();
             for (Desktop desktop : desktops) {
@@ -118,17 +120,22 @@ public final class XrdpSessionSource implements SessionSource {
         }
     }
 
-    private Map<String, Integer> orphans(List<Desktop> desktops, XrdpProcesses roles) {
-        Map<String, Integer> orphans = desktops.stream()
-                .filter(desktop -> roles.isOrphaned(desktop.server()))
-                .collect(Collectors.toMap(Desktop::key, Desktop::display, (first, same) -> first));
-        if (orphans.isEmpty() || SesmanFile.isRestartable()) {
-            return Map.of();
+    /** Returns the displays of the abandoned desktops by key, and ends those that are due. */
+    private Map<String, Integer> handleAbandoned(List<Desktop> desktops, XrdpProcesses roles) throws IOException {
+        List<Desktop> found = abandoned.find(roles, desktops);
+        Map<String, Integer> displays =
+                found.stream().collect(Collectors.toMap(Desktop::key, Desktop::display, (first, same) -> first));
+        if (!status.orphans().keySet().containsAll(displays.keySet())) {
+            LOG.warn("xrdp-sesman has ended: users cannot reconnect to the desktops on displays={}", displays.values());
         }
-        if (!status.orphans().keySet().containsAll(orphans.keySet())) {
-            LOG.warn("xrdp-sesman has ended: users cannot reconnect to the desktops on displays={}", orphans.values());
-        }
-        return orphans;
+        Set<Desktop> attached = found.isEmpty() ? Set.of() : sockets.attached(found);
+        abandoned.endDue(
+                roles,
+                found.stream().filter(desktop -> !attached.contains(desktop)).toList(),
+                desktops.stream()
+                        .filter(desktop -> !displays.containsKey(desktop.key()))
+                        .toList());
+        return displays;
     }
 
     @Override
@@ -179,7 +186,7 @@ public final class XrdpSessionSource implements SessionSource {
                 boolean isGraceful = !ends.isOverdue(key, TIMEOUT);
                 for (HostProcess process :
                         look.processes().endedFirst(desktop.get().server())) {
-                    signal(process, isGraceful);
+                    signals.send(processes, process, isGraceful);
                 }
             }
         } catch (IOException e) {
@@ -215,9 +222,9 @@ public final class XrdpSessionSource implements SessionSource {
             if (desktop.isPresent()) {
                 for (HostProcess process :
                         look.processes().endedFirst(desktop.get().server())) {
-                    signal(process, false);
+                    signals.send(processes, process, false);
                 }
-                signal(desktop.get().server(), false);
+                signals.send(processes, desktop.get().server(), false);
             }
         } catch (IOException e) {
             throw unreadable(e);
@@ -251,19 +258,7 @@ public final class XrdpSessionSource implements SessionSource {
                             "disconnect a single client: xrdp serves all clients in one process; set fork=true in"
                                     + " xrdp.ini");
                 }
-                signal(process, true);
-            }
-        }
-    }
-
-    /** Signals a process unless its id belongs to another one by now. */
-    private void signal(HostProcess process, boolean isGraceful) throws IOException {
-        Optional<HostProcess> now = processes.read(process.pid());
-        if (now.isPresent() && now.get().startTicks() == process.startTicks()) {
-            if (isGraceful) {
-                signals.terminate(process.pid());
-            } else {
-                signals.kill(process.pid());
+                signals.send(processes, process, true);
             }
         }
     }

@@ -25,7 +25,9 @@ class HealthMonitorTest {
         assertThat(problemsAt(29)).isEmpty();
         assertThat(problemsAt(30)).containsExactly("full");
         result = CheckResult.passed("fine");
-        assertThat(problemsAt(32)).isEmpty();
+        assertThat(problemsAt(32)).containsExactly("full");
+        assertThat(problemsAt(34)).containsExactly("full");
+        assertThat(problemsAt(36)).isEmpty();
     }
 
     @Test
@@ -53,6 +55,19 @@ class HealthMonitorTest {
         assertThat(monitor.poll()).extracting(HealthProblem::getDetail).containsExactly("hangs");
         assertThat(monitor.runAll().get("disk")).isCompletedWithValue(failure("hangs"));
         assertThat(runs).hasSize(1);
+    }
+
+    @Test
+    void aCheckThatFailsThreeRunsOfFourAdmitsNobodyAndIsCalledFlapping() {
+        for (int run = 0; run < 12; run++) {
+            result = run % 4 == 3 ? CheckResult.passed("fine") : failure("full");
+            assertThat(problemsAt(2 * run)).isNotEmpty();
+        }
+
+        for (int second = 24; second < 80; second += 2) {
+            assertThat(problemsAt(second)).containsExactly("a check is flapping: full");
+        }
+        assertThat(problemsAt(80)).isEmpty();
     }
 
     private List<String> problemsAt(int second) {

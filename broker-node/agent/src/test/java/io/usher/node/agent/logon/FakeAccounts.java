@@ -19,6 +19,9 @@ public final class FakeAccounts implements Accounts, Passwords {
     /** The accounts that an administrator has locked. */
     public final Set<String> locked = ConcurrentHashMap.newKeySet();
 
+    /** The accounts that have no home folder. */
+    public final Set<String> withoutHome = ConcurrentHashMap.newKeySet();
+
     /** The accounts that a directory service provides, and whether it has disabled them. */
     public final Map<String, Boolean> disabledInDirectory = new ConcurrentHashMap<>();
 
@@ -75,5 +78,10 @@ public final class FakeAccounts implements Accounts, Passwords {
     @Override
     public boolean isPersonal(Account account) {
         return account.uid() >= 1_000;
+    }
+
+    @Override
+    public boolean lacksHome(Account account) {
+        return withoutHome.contains(account.name());
     }
 }

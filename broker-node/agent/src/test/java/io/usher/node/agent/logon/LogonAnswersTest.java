@@ -299,6 +299,20 @@ class LogonAnswersTest {
         }
     }
 
+    @Test
+    void tellsOfAMissingHomeFolderAndALockedAccount() {
+        logons = logons.withXrdp();
+        accounts.withoutHome.add("vera");
+        accounts.locked.add("Otto");
+
+        assertThat(prepare("vera").getLacksHome()).isTrue();
+        assertThat(ask(logon("vera"), VERAS_DESKTOP).getLogon().getLacksHome()).isFalse();
+        assertThat(ask(password("otto", "wrong"), Optional.empty())
+                        .getPassword()
+                        .getAccountLocked())
+                .isTrue();
+    }
+
     private static Question typed(String signIn, boolean isTrusted, String password) {
         return Question.newBuilder()
                 .setUser("vera")

@@ -277,6 +277,48 @@ class XrdpSessionSourceTest extends SampleProc {
                 .isInstanceOf(IOException.class);
     }
 
+    @Test
+    void endsADesktopThatXrdpHasLeftBehindWhenItsUserGetsANewOne() throws Exception {
+        restartXrdp();
+        assertThat(source.observe()).isEmpty();
+        assertThat(source.xrdp().orphans().values()).containsExactly(11);
+
+        process(100, 17, "xrdp-sesexec", 90_000);
+        process(101, 100, "Xorg", 90_010, "/usr/lib/xorg/Xorg", ":12");
+        runs(101, USER + 1, "/usr/lib/xorg/Xorg");
+        source.observe();
+        assertThat(signals).as("after the logon of another user").isEmpty();
+
+        runs(101, USER, "/usr/lib/xorg/Xorg");
+        source.observe();
+        assertThat(signals).containsExactly("TERM 82", "TERM 83");
+        now = now.plusSeconds(10);
+        source.observe();
+        assertThat(signals).endsWith("KILL 82", "KILL 83");
+    }
+
+    @Test
+    void endsItAfterAnHourOtherwise() throws Exception {
+        restartXrdp();
+        source.observe();
+
+        now = now.plus(AbandonedDesktops.KEPT).minusSeconds(1);
+        source.observe();
+        assertThat(signals).isEmpty();
+        now = now.plusSeconds(1);
+        source.observe();
+        assertThat(signals).containsExactly("TERM 82", "TERM 83");
+    }
+
+    /** As xrdp 0.10 leaves a host. The X server of the machine's own screen has no parent either. */
+    private void restartXrdp() throws Exception {
+        for (long pid : List.of(63L, 64L, 65L, 66L, 74L, 80L)) {
+            remove(pid);
+        }
+        process(82, 1, "Xorg", 82_020, "/usr/lib/xorg/Xorg", ":11", "-config", "xrdp/xorg.conf");
+        process(83, 1, "xrdp-chansrv", 82_030);
+    }
+
     private List<String> users() throws SessionSourceException {
         return source.observe().stream().map(session -> session.user().value()).toList();
     }
