@@ -101,8 +101,8 @@ prepare_systemd() {
     systemd-{sysctl,random-seed,remount-fs,modules-load,binfmt}.service proc-sys-fs-binfmt_misc.automount; do
     ln -sf /dev/null "$root/etc/systemd/system/$unit"
   done
-  # It cannot start here, and every client of the sound server would wait 25 s for it.
-  rm -f "$root/usr/share/dbus-1/system-services/org.freedesktop.RealtimeKit1.service"
+  # As 'usher host check' advises where rtkit cannot start: every client of the sound server would wait 25 s for it.
+  ln -sf /dev/null "$root/etc/systemd/system/rtkit-daemon.service"
   # Tests set JVM options that save time; benchmarks and the demo run the shipped ones.
   mkdir -p "$root/etc/systemd/system.conf.d"
   printf '[Manager]\nDefaultEnvironment="USHER_JAVA_OPTS=%s"\n' "${USHER_JAVA_OPTS:-}" \

@@ -228,10 +228,10 @@ async function theOverviewTellsHowFullTheSiteWas(page) {
 
 // This site has no gateway, so the page gets the warnings of one that has.
 async function theOverviewLeadsWithProblemsAndUsers(page) {
-  const warnings = Array.from({ length: 7 }, (unused, number) => `gateway g${number} is down`);
+  const conditions = Array.from({ length: 7 }, (unused, number) =>
+    ({ type: "gateway-down", severity: "SEVERITY_WARNING", message: `gateway g${number} is down` }));
   const status = await site.call("ClusterService/GetClusterStatus");
-  const brokers = status.brokers.map((broker) => ({ ...broker, warnings: [] }));
-  await page.route("**/GetClusterStatus", (route) => route.fulfill({ json: { ...status, brokers, warnings } }));
+  await page.route("**/GetClusterStatus", (route) => route.fulfill({ json: { ...status, conditions } }));
   await visit(page, "Overview");
   await page.getByRole("region", { name: "Site health" }).getByText("8 problems").waitFor(); // With the lost hosts.
   await page.getByText("2 more").click();

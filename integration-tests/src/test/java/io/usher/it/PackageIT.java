@@ -116,6 +116,7 @@ class PackageIT {
         run(hook, "removing", host.toString());
         assertThat(sesman).hasContent(before.replace("MaxLoginRetry=4", "MaxLoginRetry=2"));
         assertThat(sesman.resolveSibling("usher-session.conf")).doesNotExist();
+        assertThat(host.resolve("etc/usher/host-setup-needed")).exists();
     }
 
     @Test

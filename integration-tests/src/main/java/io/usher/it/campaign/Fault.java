@@ -18,6 +18,10 @@ enum Fault {
     POWER_CUT,
     /** Writes to a broker's disk fail. Later its machine restarts. */
     IO_ERRORS,
+    /** Each write of a broker's disk takes a second. */
+    SLOW_DISK,
+    /** The disk of a secondary accepts no writes, and reports no error. */
+    HANGING_DISK,
     /** A power cut of all brokers at once. */
     BLACKOUT,
     /** A broker starts from an earlier copy of its disk. */
@@ -31,7 +35,7 @@ enum Fault {
     boolean overlaps() {
         return switch (this) {
             case KILL, PAUSE, PARTITION, BAD_LINK, CLOCK_JUMP, POWER_CUT, IO_ERRORS -> true;
-            case BLACKOUT, ROLLBACK, REPLACEMENT, RIVAL_CANDIDATES -> false;
+            case SLOW_DISK, HANGING_DISK, BLACKOUT, ROLLBACK, REPLACEMENT, RIVAL_CANDIDATES -> false;
         };
     }
 

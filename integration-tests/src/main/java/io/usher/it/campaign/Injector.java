@@ -94,6 +94,8 @@ final class Injector {
                 yield () -> site.start(victim);
             }
             case IO_ERRORS -> failDisk(victim);
+            case SLOW_DISK -> new DegradedDisks(site).slowDown(victim);
+            case HANGING_DISK -> new DegradedDisks(site).hang(victim, violations);
             case BLACKOUT -> blackOut();
             case ROLLBACK -> rollBack(victim, step);
             case REPLACEMENT -> replacement.replace(victim, step);

@@ -3,6 +3,7 @@ package io.usher.it.campaign;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
+import io.usher.it.traffic.Watcher;
 import io.usher.it.traffic.Workload;
 import io.usher.proto.v1.BrokerStatus;
 import java.time.Duration;
@@ -78,15 +79,27 @@ final class LoadedSite {
 
     /** Waits until these brokers follow one primary, and have applied all that any of them had applied. */
     void awaitAgreement(List<ServerProcess> brokers) {
-        long reached = cluster.statuses().values().stream()
-                .mapToLong(BrokerStatus::getAppliedIndex)
-                .max()
-                .orElse(0);
+        long reached = reached();
         await(brokers + " to follow one primary and pass revision " + reached, () -> {
             Map<String, BrokerStatus> statuses = cluster.statuses();
             statuses.keySet().retainAll(brokers.stream().map(ServerProcess::id).toList());
             return statuses.size() == brokers.size() && agree(statuses.values(), reached);
         });
+    }
+
+    /** Returns the highest index that a broker has applied. */
+    long reached() {
+        return cluster.statuses().values().stream()
+                .mapToLong(BrokerStatus::getAppliedIndex)
+                .max()
+                .orElse(0);
+    }
+
+    /** Waits until a watch delivers, or its stream ends. */
+    void awaitSignOfLife(Watcher watcher) {
+        long seen = watcher.seen();
+        int streams = watcher.streams();
+        await("an event or the end of a watch", () -> watcher.seen() > seen || watcher.streams() > streams);
     }
 
     private static boolean agree(Collection<BrokerStatus> statuses, long reached) {

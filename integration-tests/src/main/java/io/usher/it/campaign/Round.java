@@ -10,6 +10,7 @@ import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.RecordingClient;
+import io.usher.it.traffic.Watcher;
 import io.usher.it.traffic.Workload;
 import io.usher.proto.v1.Pool;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ final class Round {
         cluster.awaitPrimary();
         RecordingClient administrator = run.client();
         Farm.setLeases(administrator, Duration.ofSeconds(8), Duration.ofSeconds(12));
-        run.watch(Farm.setUp(administrator, Pool.newBuilder()));
+        Watcher watcher = run.watch(Farm.setUp(administrator, Pool.newBuilder()));
         try (Workload people = new Workload(run.clients(load.clients()), run.hosts(HOSTS), load.pace(), seed)) {
             LoadedSite site = new LoadedSite(cluster, people);
             Injector injector = new Injector(site, violations::add);
@@ -107,6 +108,7 @@ final class Round {
                 announce(step, victim);
                 injector.play(step, victim);
                 site.awaitRecovery();
+                site.awaitSignOfLife(watcher);
                 run.keepLog();
             }
         }

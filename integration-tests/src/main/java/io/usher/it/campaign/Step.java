@@ -31,7 +31,7 @@ record Step(Fault fault, int victim, int variant, Duration hold, Optional<Fault>
         for (Fault fault : faults) {
             steps.add(new Step(
                     fault,
-                    Math.max(0, chance.nextInt(4) - 1),
+                    Math.max(fault == Fault.HANGING_DISK ? 1 : 0, chance.nextInt(4) - 1),
                     chance.nextInt(Integer.MAX_VALUE),
                     Duration.ofMillis(chance.nextInt(LONGEST_HOLD_MILLIS)),
                     fault.overlaps() && chance.nextBoolean()

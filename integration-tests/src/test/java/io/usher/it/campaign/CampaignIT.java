@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Stories
 class CampaignIT {
     /** Its faults are short, some overlap, and it rolls back a secondary under a primary that stays. */
-    private static final long SEED = 16256;
+    private static final long SEED = 66718;
 
     private final Workspace site;
 

@@ -46,6 +46,10 @@ class PackageStories {
         // Now the host is like one that joined before there was a session helper.
         assertThat(site.machines().type("h1", RELEASED_LINE)).contains("run 'usher host setup'");
         assertHostIsRestored();
+        Waiting.until(
+                "the host is unhealthy",
+                LIMIT,
+                () -> site.usher("cluster status").contains("'usher host setup' has not been run"));
         assertThat(host.type("usher host setup && " + InstalledSite.SESMAN))
                 .contains("\nDefaultWindowManager=/usr/lib/usher/lib/session/usher-session\n");
         assertThat(host.type(PRINTING)).contains("Usher-PDF: usher:/", "usher=true");

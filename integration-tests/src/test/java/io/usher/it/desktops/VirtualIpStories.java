@@ -106,4 +106,21 @@ class VirtualIpStories {
 
         assertThat(holder.type("ip address && systemctl stop keepalived")).contains("10.99.0.102/");
     }
+
+    @Test
+    void aStandbyWhoseInterfaceIsDownIsReported() {
+        machines.awaitHealthy();
+        LabServer holder = machines.holder();
+        LabServer standby = site.brokers().stream()
+                .filter(machine -> !machine.equals(holder))
+                .findFirst()
+                .orElseThrow();
+
+        // As keepalived announces it. The lab's machines have one interface, over which the gateway has to report.
+        standby.type("echo 'INSTANCE \"usher\" FAULT 100' >/run/usher-virtual-ip/events");
+        machines.awaitStatus(status -> status.contains("keepalived is in state FAULT on eth0"));
+
+        standby.type("echo 'INSTANCE \"usher\" BACKUP 100' >/run/usher-virtual-ip/events");
+        machines.awaitHealthy();
+    }
 }

@@ -1,0 +1,64 @@
+// What a user and an administrator see while parts of a site restart or do not work: DegradedStories.
+import assert from "node:assert/strict";
+import { setTimeout as pause } from "node:timers/promises";
+import { awaitScreen, inSession, onHost, open, openConsole, signIn, usher, withPage } from "./installed-site.mjs";
+
+const [story, portal, user, password] = process.argv.slice(2);
+
+const AGENT_DOWNTIME = 30_000;
+
+const xServers = () => onHost('pgrep -u "$1" -x Xorg', user);
+
+async function workAtTheDesktop(page) {
+  await awaitScreen(page);
+  await inSession(user, "xprop -root _NET_SUPPORTING_WM_CHECK | grep -q 0x");
+}
+
+async function restartXrdpAndStopTheAgent(page) {
+  await signIn(page, portal, user, password);
+  await open(page, "Desktop");
+  await workAtTheDesktop(page);
+  const first = await xServers();
+
+  await onHost("systemctl restart xrdp");
+  await page.getByRole("button", { name: "Reconnect" }).waitFor();
+  assert.match((await usher("host", "check", "h1")).stdout, /cannot reconnect users to the displays/);
+  await page.getByRole("button", { name: "Reconnect" }).click();
+  await onHost('timeout 60 tail --pid "$1" -f /dev/null', first);
+  await workAtTheDesktop(page);
+  const second = await xServers();
+
+  await onHost("systemctl stop usher-agent");
+  await page.locator("#curtain").waitFor();
+  await pause(AGENT_DOWNTIME);
+  await onHost("systemctl start usher-agent");
+  await workAtTheDesktop(page);
+  assert.equal(await xServers(), second);
+}
+
+async function findTheDirectoryOnOverview(page) {
+  await openConsole(page, portal);
+  await page.locator(".troubles li").first().getByText(/the directory is unavailable.*since/i).waitFor();
+}
+
+async function explainAMissingHomeAndAShutdown(page, browser) {
+  await onHost('mv "/home/$1" "/home/$1.away"', user);
+  await signIn(page, portal, user, password);
+  await page.getByRole("link", { name: "Desktop", exact: true }).click();
+  await page.getByText(/You don’t have a home folder.*Computer: .h1/).waitFor();
+  assert.equal((await usher("user", "problems", user)).stdout.match(/no-home/g)?.length, 1);
+  const helpDesk = await browser.newPage({ ignoreHTTPSErrors: true });
+  await openConsole(helpDesk, portal);
+  await helpDesk.getByRole("searchbox", { name: "User, host" }).fill(user);
+  await helpDesk.keyboard.press("Enter");
+  await helpDesk.getByText(/A logon failed .*: no home folder on h1/).waitFor();
+
+  await onHost('mv "/home/$1.away" "/home/$1"', user);
+  await page.getByRole("button", { name: "Try again" }).click();
+  await workAtTheDesktop(page);
+  // A lab machine cannot boot twice. A shutdown stops these together too.
+  await onHost('systemctl stop usher-agent xrdp "user-$(id -u "$1").slice" && systemctl start xrdp usher-agent', user);
+  await page.getByText("The remote computer was shut down or restarted").waitFor();
+}
+
+await withPage({ restartXrdpAndStopTheAgent, findTheDirectoryOnOverview, explainAMissingHomeAndAShutdown }[story]);
