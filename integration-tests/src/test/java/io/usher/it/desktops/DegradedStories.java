@@ -29,25 +29,25 @@ class DegradedStories {
 
     @Test
     void aUserGetsADesktopAfterRestartsAndTheAdministratorLearnsOfTheDirectory(@TempDir Path folder) throws Exception {
-        LabUser carol = site.newUser("carol");
-        MailServer mail = MailServer.start(site.host(), carol.password());
+        LabUser hanna = site.newUser("hanna");
+        MailServer mail = MailServer.start(site.host(), hanna.password());
         site.afterStory(() -> site.usher("site config unset sign-in mail"));
         try (Slapd directory =
-                Slapd.start(folder, carol.password(), WORKSTATION, site.lab().intoClientNetwork())) {
-            Path password = Files.writeString(folder.resolve("password"), carol.password());
+                Slapd.start(folder, hanna.password(), WORKSTATION, site.lab().intoClientNetwork())) {
+            Path password = Files.writeString(folder.resolve("password"), hanna.password());
             site.usher(("site config set mail.server=%s mail.from=usher@example.org mail.to=admins@example.org"
                             + " mail.user=usher --from-file mail.password=%s --from-file mail.ca=%s")
                     .formatted(mail.address(), password, mail.certificate()));
             site.usher("site config set " + directory.settings().replace("127.0.0.1", WORKSTATION));
-            assertThat(site.usher("site config test sign-in.directory --user hanna"))
-                    .contains("hanna has no account there");
+            assertThat(site.usher("site config test sign-in.directory --user olga"))
+                    .contains("olga has no account there");
             site.brokers().get(0).awaitLog("usher-gateway", "applied the site's sign-in.directory settings");
 
-            play("restartXrdpAndStopTheAgent", carol);
+            play("restartXrdpAndStopTheAgent", hanna);
         }
 
         Stopwatch sinceStop = Stopwatch.createStarted();
-        play("findTheDirectoryOnOverview", carol);
+        play("findTheDirectoryOnOverview", hanna);
         mail.awaitSubject("[Usher] Problem in site bremen: gateway-m");
         assertThat(sinceStop.elapsed()).isLessThan(TO_NOTICE);
         assertThat(site.usher("cluster status")).contains("the directory is unavailable");

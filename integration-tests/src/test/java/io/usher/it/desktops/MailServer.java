@@ -50,7 +50,7 @@ record MailServer(LabServer machine) {
                 cd /etc/exim4 &&
                 openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=mail -addext subjectAltName=IP:%s \
                     -keyout exim.key -out exim.crt &&
-                chown Debian-exim exim.key && systemctl start exim4 &&
+                chown Debian-exim exim.key && systemctl restart exim4 &&
                 timeout 60 sh -c 'until ss -Hlnt sport 587 | grep -q .; do sleep 0.2; done'
                 """.formatted(machine.address()));
         return new MailServer(machine);
