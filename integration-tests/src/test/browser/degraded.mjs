@@ -18,13 +18,14 @@ async function restartXrdpAndStopTheAgent(page) {
   await signIn(page, portal, user, password);
   await open(page, "Desktop");
   await workAtTheDesktop(page);
-  const first = await xServers();
+  // It outlives its X server for a moment, and must not be taken for the panel of the next desktop.
+  const firstPanel = await onHost('pgrep -n -u "$1" -x xfce4-panel', user);
 
   await onHost("systemctl restart xrdp");
   await page.getByRole("button", { name: "Reconnect" }).waitFor();
   assert.match((await usher("host", "check", "h1")).stdout, /cannot reconnect users to the displays/);
   await page.getByRole("button", { name: "Reconnect" }).click();
-  await onHost('timeout 60 tail --pid "$1" -f /dev/null', first);
+  await onHost('timeout 60 tail --pid "$1" -f /dev/null', firstPanel);
   await workAtTheDesktop(page);
   const second = await xServers();
 
