@@ -2,6 +2,7 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
@@ -20,7 +21,11 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.security.CredentialId;
+import io.usher.core.model.security.CredentialKey;
 import io.usher.core.model.security.IdentityPattern;
+import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
@@ -32,6 +37,7 @@ import io.usher.node.api.server.Health;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.ProgramCertificate;
 import io.usher.node.pki.Purpose;
 import io.usher.node.testing.SelfSigned;
 import io.usher.proto.v1.AssignmentServiceGrpc;
@@ -39,12 +45,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +84,7 @@ class AccessMatrixTest {
 
     private static final Map<String, SelfSigned> HOLDERS = new LinkedHashMap<>();
     private static final String BROKER = "broker";
+    private static final Map<Role, SelfSigned> PROGRAMS = new EnumMap<>(Role.class);
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     private volatile RoleTable table = everybody();
@@ -90,10 +98,19 @@ class AccessMatrixTest {
         }
         HOLDERS.put(WITHOUT_ROLE, issue(authority, WITHOUT_ROLE, Purpose.CLIENT));
         var unused = issue(authority, BROKER, Purpose.SERVER);
+        for (Role role : EnumSet.complementOf(EnumSet.of(Role.AGENT, Role.PORTAL))) {
+            PROGRAMS.put(
+                    role, issue(authority, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));
+        }
     }
 
     private static SelfSigned issue(Authority authority, String name, Purpose purpose) throws IOException {
         Holder holder = new Holder(name, List.of(), purpose == Purpose.SERVER ? List.of("localhost") : List.of());
+        return issue(authority, holder, purpose);
+    }
+
+    private static SelfSigned issue(Authority authority, Holder holder, Purpose purpose) throws IOException {
+        String name = holder.commonName();
         PemFiles.write(directory, name, authority.issue(holder, purpose, Instant.now(), Duration.ofDays(1)));
         return new SelfSigned(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
     }
@@ -118,7 +135,7 @@ class AccessMatrixTest {
     @Test
     void everyCellIsAsItShouldBe() throws Exception {
         ApiServer server = start(true);
-        Map<String, Set<String>> expected = expected();
+        Map<String, Set<String>> expected = AccessFile.roles();
         Map<String, Set<String>> found = new TreeMap<>();
         for (String holder : HOLDERS.keySet()) {
             ManagedChannel channel = channel(server, certificate(holder));
@@ -130,6 +147,28 @@ class AccessMatrixTest {
             });
         }
         assertThat(found).isEqualTo(expected);
+    }
+
+    @Test
+    void aCredentialMayMakeTheCallsOfItsRoleButNoneForMachines() throws Exception {
+        ApiServer server = start(true);
+        for (Map.Entry<Role, SelfSigned> program : PROGRAMS.entrySet()) {
+            ProgramCertificate shown = ProgramCertificate.of(
+                            PemFiles.readCertificates(program.getValue().certificate())
+                                    .get(0))
+                    .orElseThrow();
+            CredentialId id = new CredentialId(shown.credential());
+            CredentialKey key =
+                    new CredentialKey(shown.keySha256(), shown.keySha256(), new LogTime(Long.MAX_VALUE / 2));
+            table = table.withCredential(
+                    id, Optional.of(new ProgramCredential(id, program.getKey(), Duration.ofDays(1), key, List.of())));
+            String role = program.getKey().name().toLowerCase(Locale.ROOT);
+
+            assertThat(Maps.filterValues(asked(channel(server, certificate(program.getValue()))), Code.OK::equals))
+                    .as(role)
+                    .containsOnlyKeys(Maps.filterValues(AccessFile.read(), cells -> cells.contains(role))
+                            .keySet());
+        }
     }
 
     @Test
@@ -323,7 +362,10 @@ class AccessMatrixTest {
     }
 
     private ChannelCredentials certificate(String holder) throws IOException {
-        SelfSigned own = Objects.requireNonNull(HOLDERS.get(holder));
+        return certificate(Objects.requireNonNull(HOLDERS.get(holder)));
+    }
+
+    private ChannelCredentials certificate(SelfSigned own) throws IOException {
         return TlsChannelCredentials.newBuilder()
                 .trustManager(directory.resolve("authority.crt").toFile())
                 .keyManager(own.certificate().toFile(), own.key().toFile())
@@ -335,20 +377,5 @@ class AccessMatrixTest {
                 .build();
         opened.add(0, channel::shutdownNow);
         return channel;
-    }
-
-    /** The lines of access.txt: a call, and who may make it. */
-    static Map<String, Set<String>> expected() throws IOException {
-        Map<String, Set<String>> expected = new TreeMap<>();
-        try (InputStream in = AccessMatrixTest.class.getResourceAsStream("access.txt")) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#") && !line.isBlank())
-                    .map(line -> line.split("\\s+"))
-                    .forEach(words -> expected.put(
-                            words[0].startsWith("grpc.") ? words[0] : "usher.v1." + words[0],
-                            new TreeSet<>(List.of(words).subList(1, words.length))));
-        }
-        return expected;
     }
 }

@@ -99,6 +99,21 @@ class HostHealthGrpcTest {
     }
 
     @Test
+    void aProgramWithTheRoleGatewayMovesItsUserButDoesNotSpeakForTheHost() throws Exception {
+        Assignment assignment = assign("anna");
+        api.actAs(new Caller(Identity.ofCredential("kiosk"), Set.of(Role.GATEWAY), "10.1.2.3"));
+        Future<ReportLogonResponse> response = report(assignment, LogonOutcome.LOGON_OUTCOME_UNREACHABLE);
+        voidTickets();
+
+        assertThat(response.get().getReleased()).isTrue();
+        actAs("root", Role.ADMIN);
+        assertThat(health())
+                .isEqualTo(HostHealth.newBuilder()
+                        .setState(HostHealth.State.STATE_HEALTHY)
+                        .build());
+    }
+
+    @Test
     void showsTheLogonTimeAndRefusesNonsense() throws Exception {
         report(assign("anna"), LogonOutcome.LOGON_OUTCOME_SUCCEEDED).get();
 

@@ -101,7 +101,7 @@ class JsonAccessTest {
 
     @Test
     void everyCellIsAsOverGrpc() throws Exception {
-        Map<String, Set<String>> expected = AccessMatrixTest.expected();
+        Map<String, Set<String>> expected = AccessFile.roles();
         expected.keySet().retainAll(unary());
         Map<String, Set<String>> found = new TreeMap<>();
         for (String name : names) {

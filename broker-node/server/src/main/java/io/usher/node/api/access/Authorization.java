@@ -300,6 +300,7 @@ public final class Authorization implements ServerInterceptor {
                     ? Denial.of(shortName, allowed.get(), caller).because(howToGetIt(caller))
                     : ApiException.of(ErrorReason.ERROR_REASON_NOT_READY);
         }
+        caller.requireMachineWhereNeeded(method, allowed.get());
     }
 
     private String howToGetIt(Caller caller) {

@@ -1,5 +1,6 @@
 package io.usher.node.api.caller;
 
+import com.google.common.collect.Sets;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.usher.core.model.security.Role;
@@ -86,6 +87,8 @@ public final class AccessTable {
     /** Every role that queries brokers; not agents, which get their data over their own stream. */
     static final Set<Role> CALLERS = roles(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.GATEWAY, Role.CLIENT);
 
+    private static final Set<Role> MACHINES = roles(Role.AGENT, Role.GATEWAY, Role.PORTAL);
+
     private static final Map<String, Set<Role>> ROWS = new TreeMap<>();
 
     static {
@@ -113,6 +116,16 @@ public final class AccessTable {
     /** Returns the calls that have an entry. */
     public static Set<String> methods() {
         return Collections.unmodifiableSet(ROWS.keySet());
+    }
+
+    /**
+     * Returns those of a call's roles with which a program's credential may make it. A program with the role gateway
+     * requests and reads sessions, but does nothing that a gateway does as a machine of the site.
+     */
+    public static Set<Role> ofPrograms(String method, Set<Role> roles) {
+        boolean isForMachines = MACHINES.containsAll(roles)
+                || method.equals(HostServiceGrpc.getListAgentlessHostsMethod().getFullMethodName());
+        return isForMachines ? Sets.difference(roles, MACHINES) : roles;
     }
 
     /** Whether an authenticated caller without any role may make the call. */

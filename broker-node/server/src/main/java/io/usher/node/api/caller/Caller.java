@@ -68,6 +68,11 @@ public record Caller(
         return hasAny(AccessTable.FOR_ANYBODY);
     }
 
+    /** Whether its reports about logons count for a host's health, and not only for one user. */
+    public boolean vouchesForHosts() {
+        return asksForAnybody() && !identity.isCredential();
+    }
+
     /**
      * Refuses a caller that may not make a call, which is part of another one.
      *
@@ -86,6 +91,15 @@ public record Caller(
         if (identity.isCredential()) {
             throw Denial.of(action, Set.of(Role.ADMIN), this)
                     .because("a credential cannot extend its own access, so this needs a person's login");
+        }
+    }
+
+    /** Refuses a program a call that its role allows only to machines. */
+    public void requireMachineWhereNeeded(String method, Set<Role> allowed) {
+        if (identity.isCredential() && hasAny(allowed) && !hasAny(AccessTable.ofPrograms(method, allowed))) {
+            throw Denial.of(method.substring(method.lastIndexOf('.') + 1), allowed, this)
+                    .because("a credential is not a machine of the site; a gateway joins with a token from"
+                            + " 'usher token create gateway'");
         }
     }
 

@@ -93,18 +93,18 @@ public final class LogonReports {
     }
 
     /**
-     * A client's word counts only for its own user. The endpoint of an agentless host is a gateway, so failing to reach
-     * it says nothing about the host.
+     * The word of a client or a program counts only for that user. The endpoint of an agentless host is a gateway, so
+     * failing to reach it says nothing about the host.
      */
     private static Optional<ReportLogon> credible(ReportLogon report, Caller caller, Subject subject) {
         if (report.outcome() == LogonOutcome.SUCCEEDED) {
             return Optional.of(report)
                     .filter(success ->
-                            caller.asksForAnybody() && success.duration().isPresent());
+                            caller.vouchesForHosts() && success.duration().isPresent());
         }
         boolean isAboutGateway = subject.isAgentless() && report.outcome() == LogonOutcome.UNREACHABLE;
         return Optional.of(
-                caller.asksForAnybody() && !isAboutGateway
+                caller.vouchesForHosts() && !isAboutGateway
                         ? report
                         : new ReportLogon(
                                 report.session(), report.fence(), LogonOutcome.NO_RESPONSE, "", Optional.empty()));
