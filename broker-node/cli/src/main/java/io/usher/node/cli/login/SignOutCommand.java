@@ -42,8 +42,9 @@ public final class SignOutCommand extends DestructiveCommand {
 
     @Option(
             names = "--all",
-            description = "Also revoke the user's certificates, whose name must be spelled exactly like USER, and"
-                    + " disconnect all of the user's RDP clients. For administrators.")
+            description = "Also revoke the user's certificates, whose name must be spelled exactly like USER,"
+                    + " disconnect all of the user's RDP clients, and name the credentials that the user may have."
+                    + " For administrators.")
     private boolean all;
 
     @Mixin
@@ -109,6 +110,10 @@ public final class SignOutCommand extends DestructiveCommand {
             printer.name(printer.isForNames() ? user : done);
         }
         printer.summary(ChangeVerb.SIGN_OUT, user + " (" + done + ")");
+        for (String credential : new PersonalCredentials(broker, user).find()) {
+            warn(user + " may have the key of the credential " + credential + ", which still works; run"
+                    + " 'usher credential revoke " + credential + "', or rotate it with --overlap 0s");
+        }
         if (asked.getLeftCount() > 0) {
             warn("there is no room for " + asked.getLeftCount() + " more disconnects; run the command again");
             return ExitCode.PARTLY_DONE;
