@@ -2,6 +2,7 @@ package io.usher.node.agent.health;
 
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
+import io.usher.node.agent.print.Printer;
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionScripts;
 import io.usher.node.agent.session.SessionSource;
@@ -25,6 +26,7 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                 feature("applications", helper.problem()),
                 sound(),
                 feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
+                PrintCheck.of(new Printer(Duration.ofSeconds(1))),
                 feature("idle timeout", unless(helper.has(XIdleTime.PROGRAM), "install " + XIdleTime.PROGRAM)),
                 feature("screen sharing", sharingProblem())));
         XrdpHardening.problem(XrdpHardening.DIRECTORY)

@@ -19,6 +19,7 @@ import io.usher.node.agent.load.LoginCounter;
 import io.usher.node.agent.load.ProgramCounters;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.logon.SessionHostCertificate;
+import io.usher.node.agent.print.PrintLimits;
 import io.usher.node.agent.session.ExternalSessionSource;
 import io.usher.node.agent.session.LogindSessionSource;
 import io.usher.node.agent.session.RebootCommandSource;
@@ -90,6 +91,9 @@ public final class AgentProcess implements AutoCloseable {
             serve(config, hosts, hosts.connections());
         } else {
             AgentProcess process = start(config);
+            if (config.source() instanceof AgentConfig.Source.Xrdp) {
+                PrintLimits.start();
+            }
             serve(config, process, process.connections);
         }
     }

@@ -1,6 +1,8 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.cli.CommandFailedException;
 import io.usher.node.command.system.SystemPrograms;
+import io.usher.node.command.system.SystemdUnit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +15,21 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
     private static final String DEVICE = "usher:/";
     /** In a line of lpstat, whose other words are translated. */
     private static final Pattern NAMED = Pattern.compile("(?i)(?<![\\w./-])" + NAME + "(?![\\w.@/-])");
+
+    private static final String POLICY_NAME = "usher";
+    private static final String POLICY_START = "# Added by 'usher host setup'.\n<Policy " + POLICY_NAME + ">\n";
+    private static final String SEND_RULE = """
+              <Limit Send-Document>
+                AuthType Default
+                Require valid-user
+                Order deny,allow
+              </Limit>
+            """;
+    private static final Pattern NAME_WITH_DOMAIN = Pattern.compile("(?m)^[^:\n]*@");
+    private static final Pattern SSSD_KEEPS_DOMAINS =
+            Pattern.compile("(?im)^\\s*use_fully_qualified_names\\s*=\\s*true");
+    private static final Pattern OWN_POLICY = Pattern.compile("(?s)" + Pattern.quote(POLICY_START) + ".*?</Policy>\n");
+    private static final Pattern MODEL_POLICY = Pattern.compile("(?ims)^<Policy authenticated>\\s*\n(.*?)^</Policy>");
 
     /** Leaves other printers, and later changes to this one, as they are. */
     SetupStep add() {
@@ -50,6 +67,45 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
         return present().filter(line -> line.endsWith(DEVICE)).isPresent();
     }
 
+    private Path configuration() {
+        return folders.root().resolve("etc/cups/cupsd.conf");
+    }
+
+    /** The text of a file; empty if there is none. */
+    private String text(String file) {
+        Path path = folders.root().resolve(file);
+        return Files.exists(path) ? SystemFiles.read(path) : "";
+    }
+
+    /**
+     * Debian 12's CUPS drops the domain of {@code ben@corp.example} before it looks the account up, and then refuses
+     * ben as the owner of his own job. Hosts with such names need a policy that takes a document from any valid user.
+     */
+    private boolean lacksPolicy() {
+        boolean hasDomains = NAME_WITH_DOMAIN.matcher(text("etc/passwd")).find()
+                || SSSD_KEEPS_DOMAINS.matcher(text("etc/sssd/sssd.conf")).find();
+        String cups = text("etc/cups/cupsd.conf");
+        return hasDomains
+                && !cups.contains(POLICY_START)
+                && MODEL_POLICY.matcher(cups).find();
+    }
+
+    private void addPolicy() {
+        String before = SystemFiles.read(configuration());
+        String rules =
+                MODEL_POLICY.matcher(before).results().findFirst().orElseThrow().group(1);
+        String policy = POLICY_START + SEND_RULE + rules.replaceAll(" Send-Document\\b", "") + "</Policy>\n";
+        SystemFiles.write(configuration(), before.stripTrailing() + "\n" + policy, configuration());
+        try {
+            new SystemdUnit("cups.service", programs).restart(true);
+            programs.run("lpadmin", "-h" + socket(), "-p" + NAME, "-oprinter-op-policy=" + POLICY_NAME);
+        } catch (CommandFailedException e) {
+            // The next attempt must not take the step for done.
+            SystemFiles.write(configuration(), before, configuration());
+            throw e;
+        }
+    }
+
     /** Not a link: AppArmor lets CUPS run only what really is in its folder. */
     private static String script() {
         String folder = InstalledFiles.inLib("session").toString().replace("'", "'\\''");
@@ -73,16 +129,25 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
         @Override
         public boolean isDone() {
             return !hasCups()
-                    || (Files.exists(backend()) && SystemFiles.read(backend()).equals(script()) && isOurs());
+                    || (Files.exists(backend())
+                            && SystemFiles.read(backend()).equals(script())
+                            && isOurs()
+                            && !lacksPolicy());
         }
 
         @Override
         public void run() {
             // CUPS runs a backend as root only if no other user may run it.
             SystemFiles.writeWithMode(backend(), script(), "rwx------");
-            if (present().isPresent()) {
-                return;
+            if (present().isEmpty()) {
+                addPrinter();
             }
+            if (isOurs() && lacksPolicy()) {
+                addPolicy();
+            }
+        }
+
+        private void addPrinter() {
             boolean isFirst = printers().isEmpty();
             programs.run(
                     "lpadmin",
@@ -127,6 +192,12 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
             boolean isRemovable = present().isEmpty() || isOurs();
             isQueueLeft = isRemovable
                     && programs.ask("lpadmin", "-h" + socket(), "-x" + NAME).isEmpty();
+            // Without its policy a printer would fall back to the default one, which believes any name.
+            if (!isQueueLeft && text("etc/cups/cupsd.conf").contains(POLICY_START)) {
+                String rest =
+                        OWN_POLICY.matcher(SystemFiles.read(configuration())).replaceAll("");
+                SystemFiles.write(configuration(), rest, configuration());
+            }
             SystemFiles.delete(backend());
         }
 

@@ -63,6 +63,23 @@ class PrintQueueTest {
         assertThat(queue.remove()).isEmpty();
     }
 
+    @Test
+    void aHostWhoseNamesHaveADomainGetsAPolicyUntilItLeaves() throws IOException {
+        String original = "<Policy authenticated>\n  <Limit Send-Document Hold-Job>\n  </Limit>\n</Policy>\n";
+        Path cups = machine.file("etc/cups/cupsd.conf", original);
+        machine.program("systemctl", "#!/bin/sh\n");
+        run(List.of(queue.add()));
+        assertThat(cups).hasContent(original);
+
+        machine.file("etc/sssd/sssd.conf", "[domain/corp.example]\nuse_fully_qualified_names = True\n");
+        assertThat(run(List.of(queue.add()))).startsWith("done ");
+        assertThat(run(List.of(queue.add()))).startsWith("as is ");
+        assertThat(cups).content().startsWith(original).contains("<Policy usher>", "<Limit Hold-Job>");
+
+        run(queue.remove());
+        assertThat(cups).hasContent(original);
+    }
+
     private static String run(List<SetupStep> steps) {
         StringWriter out = new StringWriter();
         assertThat(new SetupPlan(steps).carryOut(new PrintWriter(out))).isEmpty();
