@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,6 +32,15 @@ final class RawRequest implements AutoCloseable {
 
     void send(String text) throws IOException {
         Channels.newOutputStream(socket).write(text.getBytes(UTF_8));
+    }
+
+    /** Sends bytes over a WebSocket, and returns the first byte of the short frame that answers them. */
+    int exchange(String hex) throws IOException {
+        Channels.newOutputStream(socket).write(HexFormat.of().parseHex(hex));
+        DataInputStream in = new DataInputStream(Channels.newInputStream(socket));
+        int kind = in.readUnsignedByte();
+        in.readFully(new byte[in.readUnsignedByte()]);
+        return kind;
     }
 
     /** Sends one more byte, and returns false if the portal has closed the connection. */
