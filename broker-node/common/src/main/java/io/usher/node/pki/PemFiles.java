@@ -144,7 +144,8 @@ public final class PemFiles {
     }
 
     /**
-     * Replaces a file without secrets as a whole, or creates it: no reader sees a part of the new text.
+     * Replaces a file without secrets as a whole, or creates it: no reader sees a part of the new text. It keeps its
+     * owner, group and mode.
      *
      * @throws IOException when it cannot be written; then the file is as before
      */
@@ -154,12 +155,13 @@ public final class PemFiles {
             // Whatever the umask is.
             Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+            AtomicFile.keepAccess(file, next);
         });
     }
 
     /**
-     * Replaces a file that only its owner can read as a whole, or creates it. It belongs to the owner of its directory,
-     * so that root can write it for a service.
+     * The same for a file with a secret. A new one can be read only by the owner of its directory, so that root can
+     * write it for a service.
      */
     public static void replaceSecret(Path file, String text) throws IOException {
         AtomicFile.replaceDurably(file, next -> {
@@ -170,6 +172,7 @@ public final class PemFiles {
             if (view.getOwner().getName().equals("root")) {
                 view.setOwner(owner);
             }
+            AtomicFile.keepAccess(file, next);
         });
     }
 

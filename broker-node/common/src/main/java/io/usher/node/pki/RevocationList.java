@@ -114,7 +114,9 @@ public final class RevocationList {
     }
 
     private void replace(byte[] list) throws IOException {
-        AtomicFile.replace(
-                file, next -> Files.writeString(next, PemFiles.pem("X509 CRL", list), StandardCharsets.US_ASCII));
+        AtomicFile.replace(file, next -> {
+            Files.writeString(next, PemFiles.pem("X509 CRL", list), StandardCharsets.US_ASCII);
+            AtomicFile.keepAccess(file, next);
+        });
     }
 }

@@ -116,7 +116,8 @@ public record SavedLogin(List<Address> servers, Path directory) {
     void saveServers(List<Address> next) throws IOException {
         List<String> lines = next.stream().map(Address::toString).toList();
         String suffix = "." + ProcessHandle.current().pid();
-        AtomicFile.replace(directory.resolve(SERVERS), suffix, draft -> Files.write(draft, lines));
+        Path file = directory.resolve(SERVERS);
+        AtomicFile.replace(file, suffix, draft -> AtomicFile.keepAccess(file, Files.write(draft, lines)));
     }
 
     Instant serversSaved() throws IOException {

@@ -78,7 +78,6 @@ final class CredentialFiles {
         }
     }
 
-    /** If root rotates the files in place, the key belongs to the directory's owner. */
     void install(CredentialBundle bundle) throws IOException {
         PemFiles.replace(files.authority(), bundle.getAuthority());
         PemFiles.replace(files.clientCertificate(), bundle.getCertificate());

@@ -42,11 +42,10 @@ record PositionFile(Path file) {
     /** Replaces the file atomically. */
     void write(String position) {
         try {
-            AtomicFile.replace(
-                    file,
-                    ".tmp",
-                    next -> Files.writeString(
-                            next, position + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC));
+            AtomicFile.replace(file, ".tmp", next -> {
+                Files.writeString(next, position + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+                AtomicFile.keepAccess(file, next);
+            });
         } catch (IOException e) {
             throw failed("write", e);
         }

@@ -89,6 +89,7 @@ public final class WrittenConfiguration implements SetupStep {
                 Files.writeString(next, whole());
                 // The services read it as another user, whatever root's umask is.
                 Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+                AtomicFile.keepAccess(file, next);
             });
         } catch (IOException e) {
             throw failed(file, e);
