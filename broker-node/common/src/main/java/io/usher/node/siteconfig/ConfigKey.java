@@ -6,6 +6,7 @@ import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionType;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.config.option.RawValue;
+import io.usher.node.config.option.TypedText;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
 import java.io.ByteArrayInputStream;
@@ -14,6 +15,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -22,8 +24,10 @@ import java.util.stream.Stream;
  *
  * @param option its key, type, default and help
  * @param boundKeys for a secret, the keys that cannot change unless it is given again
+ * @param normalizer turns a typed value into the one that is stored, which machines of earlier releases can read too
  */
-public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List<String> boundKeys) {
+public record ConfigKey<T>(
+        Option<T> option, Field field, boolean isSecret, List<String> boundKeys, UnaryOperator<String> normalizer) {
     private static final ValueOrigin SITE = new ValueOrigin(ValueOrigin.Source.FILE, "site");
 
     /** How a value is entered. */
@@ -42,12 +46,14 @@ public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List
     public static <T> ConfigKey<T> of(String label, Option<T> option) {
         Input scalar = option.type().equals(OptionTypes.BOOLEAN) ? Input.BOOLEAN : Input.TEXT;
         Input input = option.type() instanceof ListType<?> ? Input.LIST : scalar;
-        return new ConfigKey<>(option, new Field(label, input, List.of(), false), false, List.of());
+        return new ConfigKey<>(
+                option, new Field(label, input, List.of(), false), false, List.of(), TypedText::normalize);
     }
 
-    /** A key that takes any text. */
+    /** A key that takes any text as it is, since a password may end with a space. */
     public static ConfigKey<String> text(String label, String key, String... help) {
-        return of(label, Option.optional(key, OptionTypes.parsed("TEXT", "a text", text -> text), "", help));
+        return of(label, Option.optional(key, OptionTypes.parsed("TEXT", "a text", text -> text), "", help))
+                .normalizedBy(UnaryOperator.identity());
     }
 
     /** A key that takes certificates as PEM. */
@@ -65,12 +71,13 @@ public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List
      */
     public ConfigKey<T> secret(ConfigKey<?>... boundTo) {
         return new ConfigKey<>(
-                option, field, true, Stream.of(boundTo).map(ConfigKey::name).toList());
+                option, field, true, Stream.of(boundTo).map(ConfigKey::name).toList(), normalizer);
     }
 
     /** The same key for the content of a text file. */
     public ConfigKey<T> multiline() {
-        return with(new Field(field.label(), Input.MULTILINE, List.of(), field.isAdvanced()));
+        return with(new Field(field.label(), Input.MULTILINE, List.of(), field.isAdvanced()))
+                .normalizedBy(UnaryOperator.identity());
     }
 
     /** The same key with the words that its type accepts, for forms. */
@@ -84,7 +91,12 @@ public record ConfigKey<T>(Option<T> option, Field field, boolean isSecret, List
     }
 
     private ConfigKey<T> with(Field changed) {
-        return new ConfigKey<>(option, changed, isSecret, boundKeys);
+        return new ConfigKey<>(option, changed, isSecret, boundKeys, normalizer);
+    }
+
+    /** The same key with another way to turn a typed value into the stored one. */
+    public ConfigKey<T> normalizedBy(UnaryOperator<String> other) {
+        return new ConfigKey<>(option, field, isSecret, boundKeys, other);
     }
 
     public String name() {

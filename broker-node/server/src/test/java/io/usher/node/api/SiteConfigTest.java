@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -206,6 +207,23 @@ class SiteConfigTest {
                 new Caller(name, Set.of(Role.PORTAL), "", Optional.of(Instant.MAX), Optional.empty()))) {
             assertThatThrownBy(() -> sections(person)).hasMessageContaining("PERMISSION_DENIED");
         }
+    }
+
+    @Test
+    void typedValuesAreStoredAsEarlierReleasesReadThemButPasswordsAsTheyAre() {
+        service.updateSiteConfig(set(SERVERS, "LDAPS://dc1 ", PASSWORD, "ends with ", "backups.time", "2:30")
+                .mergeFrom(set("sign-in.directory.base", "dc=corp\u00a0", "sign-in.directory.account", " usher@corp")
+                        .build())
+                .mergeFrom(set("backups.passphrase", "x".repeat(16)).build())
+                .build());
+
+        assertThat(Stream.of(SERVERS, "sign-in.directory.base", "sign-in.directory.account", "backups.time"))
+                .flatMap(config()::values)
+                .containsExactly("ldaps://dc1", "dc=corp", "usher@corp", "02:30");
+        assertThat(open(config()).get(DirectorySection.PASSWORD)).isEqualTo("ends with ");
+        assertThat(refusal(set("sign-in.directory.base", "ou=Head\u00a0office,dc=corp"))
+                        .toString())
+                .contains("U+00A0 (no-break space) at position 8");
     }
 
     private static List<String> sections(Caller caller) {

@@ -101,7 +101,10 @@ public final class OptionTypes {
     /** Addresses of a certain form. */
     public static OptionType<URI> uri(String expected, Predicate<URI> isValid) {
         return new ScalarType<>(
-                "URI", expected, text -> valid(URI.create(text), isValid), uri -> quoted(uri.toString()));
+                "URI",
+                expected,
+                text -> valid(URI.create(TypedText.normalize(text)), isValid),
+                uri -> quoted(uri.toString()));
     }
 
     private static <T> T valid(T value, Predicate<T> isValid) {
@@ -180,7 +183,7 @@ public final class OptionTypes {
     }
 
     private static URI issuer(String text) {
-        URI uri = URI.create(text);
+        URI uri = URI.create(TypedText.normalize(text));
         boolean isSafe = "https".equals(uri.getScheme())
                 || ("http".equals(uri.getScheme()) && LOOPBACK.contains(String.valueOf(uri.getHost())));
         if (!isSafe || uri.getHost() == null || uri.getQuery() != null || uri.getFragment() != null) {

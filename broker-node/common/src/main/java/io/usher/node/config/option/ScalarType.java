@@ -29,9 +29,11 @@ record ScalarType<T>(String label, String expected, Function<String, T> parser, 
         return Optional.empty();
     }
 
-    /** A secret that was pasted instead of the path of its file must not reach a log. */
+    /** A secret that was pasted instead of the path of its file, or into a URL, must not reach a log. */
     private static String shown(RawValue.Scalar scalar) {
-        return scalar.text().contains("PRIVATE KEY") || scalar.text().contains("\n")
+        return scalar.text().contains("PRIVATE KEY")
+                        || scalar.text().contains("\n")
+                        || scalar.text().matches("\\w+://[^/@]*:.*@.*")
                 ? "a value that is not shown, since it may be secret"
                 : scalar.found();
     }

@@ -3,6 +3,7 @@ package io.usher.node.siteconfig.section;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionType;
 import io.usher.node.config.option.OptionTypes;
+import io.usher.node.config.option.TypedText;
 import io.usher.node.pki.Passphrase;
 import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.ConfigProblems;
@@ -29,12 +30,13 @@ public final class BackupSection implements ConfigSection {
                     "and it is never shown again.")
             .secret();
     public static final ConfigKey<LocalTime> TIME = ConfigKey.of(
-            "Time",
-            Option.withDefault(
-                    "backups.time",
-                    temporal("HH:MM", "a time of day, such as 02:30", LocalTime::parse),
-                    LocalTime.of(2, 30),
-                    "When the daily backup is taken."));
+                    "Time",
+                    Option.withDefault(
+                            "backups.time",
+                            temporal("HH:MM", "a time of day, such as 02:30", LocalTime::parse),
+                            LocalTime.of(2, 30),
+                            "When the daily backup is taken."))
+            .normalizedBy(text -> TypedText.normalize(text).replaceFirst("^(?=\\d:)", "0"));
     public static final ConfigKey<ZoneId> TIME_ZONE = ConfigKey.of(
             "Time zone",
             Option.withDefault(

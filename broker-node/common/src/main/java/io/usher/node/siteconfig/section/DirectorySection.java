@@ -3,12 +3,14 @@ package io.usher.node.siteconfig.section;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
+import io.usher.node.config.option.TypedText;
 import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.ConfigProblems;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import javax.naming.InvalidNameException;
@@ -101,6 +103,9 @@ public final class DirectorySection implements ConfigSection {
         keys().forEach(key -> problems.needs(key, SERVERS, BASE));
         problems.needs(ACCOUNT, PASSWORD);
         problems.needs(PASSWORD, ACCOUNT);
+        for (ConfigKey<String> key : List.of(BASE, ACCOUNT, BIND_AS)) {
+            values.find(key).flatMap(DirectorySection::nameProblem).ifPresent(problem -> problems.add(key, problem));
+        }
         if (values.isSet(ACCOUNT) && values.isSet(BIND_AS)) {
             problems.add(BIND_AS, "conflicts with " + ACCOUNT.name() + "; unset one of them");
         } else if (!values.isSet(ACCOUNT) && !values.isSet(BIND_AS)) {
@@ -111,6 +116,12 @@ public final class DirectorySection implements ConfigSection {
     @Override
     public boolean testsUser() {
         return true;
+    }
+
+    /** Returns advice if a name has a character that copying from a web page or a document brings along. */
+    public static Optional<String> nameProblem(String name) {
+        return TypedText.invisibleCharacter(name)
+                .map(problem -> problem + "; type the name again, or escape the character's bytes, as in \\C2\\A0");
     }
 
     /** Whether a text gives a name to bind with for each user. */

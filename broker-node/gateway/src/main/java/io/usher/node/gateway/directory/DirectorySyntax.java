@@ -25,7 +25,9 @@ public final class DirectorySyntax {
     /** Returns advice if a name is written as Windows tools write paths, which passes as a distinguished name. */
     public static Optional<String> nameProblem(String name) {
         String bare = name.replaceFirst("(?i)^(ldaps?|gc)://([^/=]*/)?", "");
-        return bare.equals(name) ? Optional.empty() : Optional.of("is a URL, not a distinguished name; write " + bare);
+        return bare.equals(name)
+                ? DirectorySection.nameProblem(name)
+                : Optional.of("is a URL, not a distinguished name; write " + bare);
     }
 
     /** Whether it is the distinguished name of an entry. */

@@ -96,7 +96,9 @@ final class ConfigDraft {
                 .forEach(other -> apply(section, other, clear));
         Optional<ConfigEntry> old = before.find(key.name());
         Optional<List<String>> kept = old.flatMap(entry -> keyring.open(key, entry, this::stored));
-        List<String> given = changes.get(key.name());
+        List<String> typed = changes.get(key.name());
+        List<String> given =
+                typed == null ? null : typed.stream().map(key.normalizer()).toList();
         clear.put(key.name(), given == null ? kept.orElse(List.of()) : given);
         if (given == null) {
             old.filter(entry -> kept.isEmpty()).ifPresent(entry -> checks.violate(key.name(), problem(key, entry)));
