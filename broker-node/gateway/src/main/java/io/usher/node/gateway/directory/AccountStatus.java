@@ -4,6 +4,7 @@ import com.unboundid.ldap.sdk.Entry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * How directories mark an account that an administrator has closed. A lockout after wrong passwords does not count,
@@ -17,7 +18,11 @@ final class AccountStatus {
     /** The password policy of OpenLDAP. */
     private static final String LOCKED_TIME = "pwdAccountLockedTime";
 
-    static final List<String> ATTRIBUTES = List.of(CONTROL, EXPIRES, LOCK, LOCKED_TIME);
+    private static final String PRINCIPAL_EXPIRATION = "krbPrincipalExpiration";
+    static final String PASSWORD_EXPIRATION = "krbPasswordExpiration";
+
+    static final List<String> ATTRIBUTES =
+            List.of(CONTROL, EXPIRES, LOCK, LOCKED_TIME, PRINCIPAL_EXPIRATION, "objectClass");
 
     private static final long DISABLED = 0x2;
     private static final String LOCKED_FOR_GOOD = "000001010000Z";
@@ -34,7 +39,20 @@ final class AccountStatus {
                 || (expires > 0
                         && WINDOWS_EPOCH.plusSeconds(expires / STEPS_A_SECOND).isBefore(now))
                 || "true".equalsIgnoreCase(entry.getAttributeValue(LOCK))
+                || hasPassedInFreeIpa(entry, PRINCIPAL_EXPIRATION, now)
                 || LOCKED_FOR_GOOD.equals(entry.getAttributeValue(LOCKED_TIME));
+    }
+
+    static boolean hasExpiredPassword(Entry entry, Instant now) {
+        return hasPassedInFreeIpa(entry, PASSWORD_EXPIRATION, now);
+    }
+
+    /** Elsewhere these attributes belong to a Kerberos key, which is not what a bind checks. */
+    private static boolean hasPassedInFreeIpa(Entry entry, String attribute, Instant now) {
+        return entry.hasObjectClass("ipaObject")
+                && Optional.ofNullable(entry.getAttributeValueAsDate(attribute))
+                        .filter(time -> !time.toInstant().isAfter(now))
+                        .isPresent();
     }
 
     private static long number(Entry entry, String attribute) {

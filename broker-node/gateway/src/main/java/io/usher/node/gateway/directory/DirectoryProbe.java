@@ -2,6 +2,7 @@ package io.usher.node.gateway.directory;
 
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.SearchRequest;
 import io.usher.node.siteconfig.ProbeSteps;
 import io.usher.node.tls.TrustSource;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class DirectoryProbe {
         check.bindSearchAccount();
         steps.pass(account.name());
         steps.begin("Read the base DN", "correct sign-in.directory.base, or let the service account read it");
-        if (!server.hasEntry(settings.base())) {
+        if (server.read(settings.base(), SearchRequest.NO_ATTRIBUTES).isEmpty()) {
             throw new DirectoryException("there is no entry " + settings.base());
         }
         boolean isActiveDirectory = server.isActiveDirectory();

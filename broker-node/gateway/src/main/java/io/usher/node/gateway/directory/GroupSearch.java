@@ -21,6 +21,7 @@ import java.util.TreeSet;
 final class GroupSearch {
     private static final int MAX = AssignSession.MAX_GROUPS;
     private static final int MEMBERS_PER_SEARCH = 50;
+    private static final String TOKEN_GROUPS = "tokenGroups";
     private static final String IN_CHAIN = "1.2.840.113556.1.4.1941";
 
     /** Distribution groups are mailing lists, which people can often join by themselves. */
@@ -39,8 +40,28 @@ final class GroupSearch {
         this.person = person;
     }
 
-    /** Active Directory follows nested groups itself, but the primary group does not list its members. */
-    List<String> inChain() throws LDAPException, DirectoryException {
+    /**
+     * Active Directory computes the security groups of an account, which a large domain does far faster than a search
+     * along the chain. It omits them for a reader without the right, and if no global catalog answers.
+     */
+    List<String> inActiveDirectory() throws LDAPException, DirectoryException {
+        Optional<byte[][]> sids =
+                server.read(person.getDN(), TOKEN_GROUPS).map(entry -> entry.getAttributeValueByteArrays(TOKEN_GROUPS));
+        if (sids.isEmpty()) {
+            return inChain();
+        }
+        for (List<byte[]> some : Lists.partition(List.of(sids.get()), MEMBERS_PER_SEARCH)) {
+            add(
+                    Filter.createORFilter(some.stream()
+                            .map(sid -> Filter.createEqualityFilter("objectSid", sid))
+                            .toList()),
+                    "sAMAccountName");
+        }
+        return List.copyOf(names);
+    }
+
+    /** The primary group does not list its members. */
+    private List<String> inChain() throws LDAPException, DirectoryException {
         List<String> members = new ArrayList<>(List.of(person.getDN()));
         Optional<byte[]> primary = primaryGroup();
         if (primary.isPresent()) {

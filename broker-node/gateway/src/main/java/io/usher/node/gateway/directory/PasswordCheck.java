@@ -93,7 +93,8 @@ final class PasswordCheck {
     Person person(Entry entry, boolean isActiveDirectory) throws LDAPException, DirectoryException {
         GroupSearch groups = new GroupSearch(server, settings.base(), entry);
         return new Person(
-                name(entry, nameAttribute(isActiveDirectory)), isActiveDirectory ? groups.inChain() : groups.byWalk());
+                name(entry, nameAttribute(isActiveDirectory)),
+                isActiveDirectory ? groups.inActiveDirectory() : groups.byWalk());
     }
 
     /** Active Directory may resolve a name to a different account than the search found, so bind by the entry's DN. */
@@ -106,7 +107,7 @@ final class PasswordCheck {
     /** Returns the password that the account has afterwards; empty if the given one is wrong. */
     private Optional<String> bind(String name, String password, String newPassword)
             throws LDAPException, DirectoryException, ExpiredPasswordException {
-        BindOutcome outcome = server.bind(name, password);
+        BindOutcome outcome = outcomeOfBind(name, password);
         if (outcome == BindOutcome.ACCEPTED && !newPassword.isEmpty()) {
             throw ExpiredPasswordException.changeable("The current password has not expired.");
         }
@@ -129,6 +130,17 @@ final class PasswordCheck {
                         : server.changePasswordInActiveDirectory(name, password, newPassword));
         // Some servers keep a connection restricted until it is bound again.
         return server.bind(name, newPassword) == BindOutcome.ACCEPTED ? Optional.of(newPassword) : Optional.empty();
+    }
+
+    /** By default FreeIPA accepts an expired or temporary password without a word. */
+    private BindOutcome outcomeOfBind(String name, String password) throws LDAPException, DirectoryException {
+        BindOutcome outcome = server.bind(name, password);
+        boolean hasExpired = outcome == BindOutcome.ACCEPTED
+                && DN.isValidDN(name)
+                && server.read(name, "objectClass", AccountStatus.PASSWORD_EXPIRATION)
+                        .filter(own -> AccountStatus.hasExpiredPassword(own, Instant.now()))
+                        .isPresent();
+        return hasExpired ? BindOutcome.MUST_CHANGE : outcome;
     }
 
     private static void requireChanged(LDAPResult result) throws LDAPException, ExpiredPasswordException {

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.directory;
 
+import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.ExtendedResult;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
@@ -27,6 +28,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -183,8 +185,16 @@ final class ServerConnection implements AutoCloseable {
                 .anyMatch(root -> root.hasAttributeValue(capabilities, ACTIVE_DIRECTORY));
     }
 
-    boolean hasEntry(String dn) throws LDAPException {
-        return connection.getEntry(dn, SearchRequest.NO_ATTRIBUTES) != null;
+    /** Returns an entry; empty if there is none that the account may read. */
+    Optional<Entry> read(String dn, String... attributes) throws LDAPException {
+        try {
+            return Optional.ofNullable(connection.getEntry(dn, attributes));
+        } catch (LDAPException e) {
+            if (e.getResultCode().equals(ResultCode.INSUFFICIENT_ACCESS_RIGHTS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Returns the entries below a base. Fails if there are more than {@code max}, or than the server returns. */
