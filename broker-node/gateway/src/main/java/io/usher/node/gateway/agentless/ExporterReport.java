@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  */
 record ExporterReport(Map<UserName, Boolean> users, CpuTimes cpu, long memoryUsedBytes, long memoryTotalBytes) {
 
-    static final List<String> COLLECTORS = List.of("cpu", "memory", "terminal_services");
+    private static final String SESSIONS = "terminal_services";
+    static final List<String> COLLECTORS = List.of("cpu", "memory", SESSIONS);
 
     /** Leaves room in an inventory for the sessions that the exporter does not list. */
     private static final int MAX_USERS = 2_000;
@@ -53,10 +54,11 @@ record ExporterReport(Map<UserName, Boolean> users, CpuTimes cpu, long memoryUse
             throw new IOException(
                     "version " + version.group(1) + " omits sessions or memory; upgrade to 0.30.7 or later");
         }
-        List<MetricSample> results = require(text, "windows_exporter_collector_success");
         for (String collector : COLLECTORS) {
-            if (results.stream()
-                    .noneMatch(result -> result.label("collector").equals(collector) && result.value() == 1)) {
+            // The list of sessions is sent first, and whole or not at all. Counters that follow it may be missing.
+            boolean isComplete = reports(text, "success", collector, 1)
+                    || (collector.equals(SESSIONS) && reports(text, "timeout", collector, 0));
+            if (!isComplete) {
                 throw new IOException("the collector " + collector + " failed or is not enabled");
             }
         }
@@ -68,6 +70,11 @@ record ExporterReport(Map<UserName, Boolean> users, CpuTimes cpu, long memoryUse
             throw new IOException("the total memory of " + total + " bytes is out of range");
         }
         return new ExporterReport(parseUsers(text), parseCpu(text), Math.max(0, total - free), total);
+    }
+
+    private static boolean reports(String text, String status, String collector, int value) throws IOException {
+        return MetricSample.find(text, "windows_exporter_collector_" + status).stream()
+                .anyMatch(sample -> sample.label("collector").equals(collector) && sample.value() == value);
     }
 
     /**

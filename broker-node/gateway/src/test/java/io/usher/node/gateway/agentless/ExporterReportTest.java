@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.usher.core.model.security.UserName;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,16 @@ class ExporterReportTest {
                         false,
                         new UserName("jürgen} $1"),
                         true));
+    }
+
+    @Test
+    void takesACompleteListOfSessionsAlthoughTheirCountersAreMissing() throws IOException {
+        String failed = ExporterOutput.withVera(100).replace("services\"} 1", "services\"} 0");
+        String timeout = "windows_exporter_collector_timeout{collector=\"terminal_services\"} ";
+
+        assertThat(ExporterReport.parse(failed + timeout + "0\n").users()).hasSize(1);
+        assertThatThrownBy(() -> ExporterReport.parse(failed + timeout + "1\n"))
+                .hasMessageContaining("terminal_services failed");
     }
 
     @ParameterizedTest
