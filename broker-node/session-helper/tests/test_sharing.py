@@ -132,6 +132,14 @@ class ShareScreenTest(SharingTest):
         self.share()
         self.assertEqual("failed the question could not be shown on the user's display", self.outcome())
 
+    def test_zenity_agrees_only_by_the_exit_code_that_it_was_given(self):
+        self.script("freerdp-shadow-cli3", "exit 1")
+        self.env["PATH"] = f"{self.home}:{self.path_with('dirname', 'python3', 'wmctrl', 'xprop')}"
+        for status, outcome in (("0", "declined"), ("$ZENITY_OK", "failed freerdp-shadow-cli3 did not start")):
+            self.script("zenity", f"exit {status}")
+            self.share()
+            self.assertIn(outcome, self.outcome())
+
     def test_names_the_missing_package(self):
         self.env["PATH"] = self.path_with("gxmessage", "python3")
         self.assertEqual(

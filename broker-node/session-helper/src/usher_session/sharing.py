@@ -10,6 +10,7 @@ import contextlib
 import hashlib
 import os
 import pwd
+import re
 import shutil
 import signal
 import socket
@@ -21,13 +22,12 @@ import time
 from pathlib import Path
 from typing import Callable, Optional
 
-from . import FOLDER, shadow_relay
+from . import shadow_relay, sharing_windows
 from .language import user_language
 from .shadow_input import InputPlayer, has_xfree86_keycodes
 from .shared_display import SharedDisplay
 from .sharing_texts import TEXTS, display_name
 
-ALLOW = 10
 POLL_INTERVAL = 0.05
 SERVER_START_TIMEOUT = 30.0
 SERVER_SOCKET = "server"
@@ -53,8 +53,7 @@ class Sharing:
             # The same reasons as in show-message.
             "USHER_LAUNCH": "message",
             "DBUS_SESSION_BUS_ADDRESS": "disabled:",
-            "GTK_THEME": "Usher",
-            "XDG_DATA_DIRS": f"{FOLDER}:/usr/local/share:/usr/share",
+            **sharing_windows.environment(),
         }
         os.environ["XAUTHORITY"] = self._environment["XAUTHORITY"]
         self._texts = TEXTS[user_language()]
@@ -68,26 +67,24 @@ class Sharing:
                 print(refusal, flush=True)
             else:
                 self._share()
-        except (OSError, subprocess.CalledProcessError) as error:
+        except (OSError, subprocess.SubprocessError) as error:
             print("failed", error, flush=True)
         finally:
             self._stop_children()
 
     def _ask(self, timeout: float) -> Optional[str]:
-        """Returns None if the user agrees. The window takes no focus, so that typing does not answer it."""
-        texts = self._texts
-        question = self._window(
-            texts.question_title, f"{texts.question[self._control].format(self._helper)}\n\n{texts.advice}",
-            ["-buttons", f"{texts.decline}:1,{texts.allow}:{ALLOW}", "-center", "-geometry", "520x200"],
-            subprocess.PIPE)
+        """Returns None if the user agrees."""
+        text = f"{self._texts.question[self._control].format(self._helper)}\n\n{self._texts.advice}"
+        question = self._start(sharing_windows.question(self._texts, text), subprocess.PIPE)
+        sharing_windows.place(question, self._environment, is_notice=False)
         self._wait(timeout, question)
         if question.poll() is None:
             return "unanswered"
         self._children.remove(question)
         # A closed window and a failure have the same exit code.
-        if b"unable to initialize" in question.communicate()[1]:
+        if re.search(rb"unable to initialize|open display", question.communicate()[1]):
             raise OSError("the question could not be shown on the user's display")
-        return None if question.returncode == ALLOW else "declined"
+        return None if question.returncode == sharing_windows.ALLOW else "declined"
 
     def _share(self) -> None:
         listener = socket.socket(socket.AF_UNIX)
@@ -106,9 +103,9 @@ class Sharing:
 
     def _start_programs(self, display: SharedDisplay) -> "subprocess.Popen[bytes]":
         """Starts the shadow server and the notice, and returns the notice."""
-        notice = self._window(
-            self._texts.notice_title, self._texts.notice[self._control].format(self._helper),
-            ["-buttons", f"{self._texts.stop}:0", "-geometry", "400x120-0+0"], subprocess.DEVNULL)
+        text = self._texts.notice[self._control].format(self._helper)
+        notice = self._start(sharing_windows.notice(self._texts, text), subprocess.DEVNULL)
+        sharing_windows.place(notice, self._environment, is_notice=True)
         address = self._directory / SERVER_SOCKET
         address.unlink(missing_ok=True)
         program = "freerdp-shadow-cli3" if shutil.which("freerdp-shadow-cli3") else "freerdp-shadow-cli"
@@ -143,13 +140,6 @@ class Sharing:
         self._wait(float("inf"), notice, lambda: not thread.is_alive())
         display.end_input()
         return resized.is_set() and not self._ended and notice.poll() is None
-
-    def _window(self, title: str, text: str, options: list[str], errors: int) -> "subprocess.Popen[bytes]":
-        # The blank keeps a name that begins with a hyphen from being read as an option.
-        return self._start(
-            ["gxmessage", "-name", "usher-message", "-title", title, "-ontop", "-sticky", "-nofocus", "-wrap",
-             "-font", "Sans 11", *options, f" {text}" if text.startswith("-") else text],
-            errors)
 
     def _start(self, command: list[str], errors: int) -> "subprocess.Popen[bytes]":
         self._children.append(subprocess.Popen(

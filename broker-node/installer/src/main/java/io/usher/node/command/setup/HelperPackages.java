@@ -31,7 +31,7 @@ final class HelperPackages {
         String messages = isRedHat ? "zenity" : MESSAGES;
         List<String> packages = new ArrayList<>(missing);
         packages.replaceAll(name -> isRedHat && name.equals("x11-utils") ? "xprop" : name);
-        if (!programs.has(MESSAGES) && !programs.has(messages)) {
+        if (!programs.has(MESSAGES) && !programs.has("zenity")) {
             packages.add(messages);
         }
         if (packages.isEmpty()) {
