@@ -19,6 +19,9 @@ public record RegisterGateway(GatewayId id, GatewayProfile profile, boolean stop
 
     @Override
     public FeatureLevel needs() {
+        if (profile.virtualIp().filter(status -> !status.addresses().isEmpty()).isPresent()) {
+            return FeatureLevel.UNICAST_VRRP;
+        }
         if (!profile.sections().isEmpty()) {
             return FeatureLevel.SITE_CONFIG;
         }

@@ -1,5 +1,6 @@
 package io.usher.core.command;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.SharedAddress;
 
@@ -8,14 +9,16 @@ import io.usher.core.model.gateway.SharedAddress;
  *
  * @param host empty to remove the address
  * @param routerId the VRRP router id of a virtual IP; 0 for a load balancer
+ * @param unicast see {@link SharedAddress#unicast}
  */
-public record SetSharedAddress(String host, int routerId) implements Command {
+public record SetSharedAddress(
+        String host, int routerId, @AddedLater(level = 6) boolean unicast) implements Command {
     public SetSharedAddress {
         SharedAddress.requireValid(host, routerId);
     }
 
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.SHARED_ADDRESS;
+        return unicast ? FeatureLevel.UNICAST_VRRP : FeatureLevel.SHARED_ADDRESS;
     }
 }

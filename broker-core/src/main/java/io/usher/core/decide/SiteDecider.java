@@ -1,5 +1,6 @@
 package io.usher.core.decide;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.SiteAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.FoundSite;
@@ -13,13 +14,19 @@ import io.usher.core.command.UpdateSite;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.event.Event;
 import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.SharedAddress;
+import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.SignIn;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -77,7 +84,23 @@ final class SiteDecider {
         return Etag.refuseUnless(command.expected(), view.config().changed())
                 .orElseGet(() -> config.entries().equals(view.config().entries())
                         ? Ruling.done()
-                        : Ruling.done(new SiteChanged(view.site().orElseThrow().withConfig(Optional.of(config)))));
+                        : new Ruling(new Answer.Done(), configChanged(config, command.endedMethods())));
+    }
+
+    private List<Event> configChanged(SiteConfig config, List<SignInMethod> endedMethods) {
+        List<Event> events = new ArrayList<>();
+        events.add(new SiteChanged(view.site().orElseThrow().withConfig(Optional.of(config))));
+        List<SignIn> ended = view.security().signIns().all().stream()
+                .filter(signIn -> endedMethods.contains(signIn.claims().method()))
+                .toList();
+        ended.forEach(signIn -> events.add(new Event.SignInRemoved(signIn.id())));
+        ended.stream()
+                .flatMap(signIn -> view.security().knownGroups().of(signIn.user()).stream())
+                .map(KnownGroups::id)
+                .sorted()
+                .distinct()
+                .forEach(id -> events.add(new Event.GroupsForgotten(id)));
+        return events;
     }
 
     /** The same host keeps its creation time, and with it the CA that browsers trust. */
@@ -88,7 +111,7 @@ final class SiteDecider {
                 .orElse(context.now().epochMillis());
         Optional<SharedAddress> address = command.host().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SharedAddress(command.host(), command.routerId(), created));
+                : Optional.of(new SharedAddress(command.host(), command.routerId(), created, command.unicast()));
         return change(Optional.empty(), site -> site.withSharedAddress(address, context.position()));
     }
 

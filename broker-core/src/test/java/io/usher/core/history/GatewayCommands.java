@@ -11,6 +11,7 @@ import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
+import io.usher.core.model.security.SignInMethod;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +28,14 @@ final class GatewayCommands {
             case 3 ->
                 new UpdateBranding(
                         Optional.empty(), new Branding(chance.oneOf(List.of("", "Example")), "", "", "", ""));
-            case 4 -> new SetSharedAddress(chance.oneOf(List.of("", "10.0.0.100")), chance.between(0, 2));
+            case 4 ->
+                new SetSharedAddress(chance.oneOf(List.of("", "10.0.0.100")), chance.between(0, 2), chance.percent(30));
             case 5 ->
                 new UpdateSiteConfig(
                         Optional.empty(),
                         List.of(new ConfigEntry("mail.from", List.of("x"), chance.oneOf(List.of("", "k1")))),
-                        chance.between(0, 9));
+                        chance.between(0, 9),
+                        chance.oneOf(List.of(List.of(), List.of(SignInMethod.DIRECTORY))));
             default -> new RegisterGateway(id, new GatewayProfile("1.0", "", List.of(), List.of()), chance.percent(30));
         };
     }

@@ -2,9 +2,15 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.CreateSignIn;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -71,6 +77,27 @@ class ChangeSummaryTest {
         assertThat(run.out()).isEmpty();
     }
 
+    @Test
+    void asksBeforeAChangeEndsSignInsButNotInAScript() {
+        onTerminal("site upgrade");
+        SignInClaims claims =
+                new SignInClaims(new UserName("vera"), List.of(), SignInMethod.HOST_ACCOUNT, "", List.of(), List.of());
+        broker.commit(new CreateSignIn("a".repeat(64), claims));
+        String change = "site config set sign-in.host-accounts=false";
+        List<String> questions = new ArrayList<>();
+        Terminal declining = new ConfirmingTerminal() {
+            @Override
+            public boolean confirms(String question) {
+                questions.add(question);
+                return false;
+            }
+        };
+
+        assertThat(run(declining, change).err()).contains("nothing was changed");
+        assertThat(questions).containsExactly("This ends 1 sign-in. Continue?");
+        assertThat(run(new Run.NoTerminal(), change).err()).contains("this change ends 1 sign-in with a host account");
+    }
+
     private Run onTerminal(String arguments) {
         return run(new ConfirmingTerminal(), arguments);
     }
@@ -80,7 +107,7 @@ class ChangeSummaryTest {
     }
 
     /** A person who answers every question with yes. */
-    static final class ConfirmingTerminal implements Terminal {
+    static class ConfirmingTerminal implements Terminal {
         @Override
         public boolean isInteractive() {
             return true;

@@ -34,6 +34,6 @@ final class SampleGateways {
                 List.of("0.0.0.0:3389"),
                 List.of(certificate),
                 Optional.of(new VirtualIpStatus(
-                        VirtualIpState.NONE, List.of(new AddressRange("10.0.0.0/24")), Duration.ZERO)));
+                        VirtualIpState.NONE, List.of(new AddressRange("10.0.0.0/24")), Duration.ZERO, List.of())));
     }
 }

@@ -64,10 +64,10 @@ class VirtualIpStories {
 
     @Test
     void severalHoldersAreReportedWhileTheNetworkDropsVrrp() {
-        site.brokers().forEach(machine -> site.lab().setPort(machine, "type bridge_slave mcast_flood off"));
+        site.brokers().forEach(machine -> machine.type("ip xfrm policy add proto 112 dir in action block"));
         machines.awaitStatus(status -> status.contains("is held by several gateways"));
 
-        site.brokers().forEach(machine -> site.lab().setPort(machine, "type bridge_slave mcast_flood on"));
+        site.brokers().forEach(machine -> machine.type("ip xfrm policy flush"));
         String holder = machines.holder().name();
         machines.awaitStatus(status -> status.contains("held by gateway-" + holder + ";"));
     }
@@ -105,6 +105,27 @@ class VirtualIpStories {
         machines.awaitHealthy();
 
         assertThat(holder.type("ip address && systemctl stop keepalived")).contains("10.99.0.102/");
+    }
+
+    /** By multicast, keepalived 2.3 would yield to the gateways' higher priority. */
+    @Test
+    void aRouterWithTheSameRouterIdKeepsItsAddress() {
+        machines.awaitHealthy();
+        LabServer holder = machines.holder();
+        String routerId = holder.type("awk '{ print $2; exit }' /run/usher-virtual-ip/request")
+                .strip();
+        LabServer router = site.host();
+        site.afterStory(() -> router.type("systemctl stop keepalived && rm /etc/keepalived/keepalived.conf"));
+
+        router.type("""
+                printf '%%s\\n' 'vrrp_instance router {' 'version 3' 'interface eth0' 'virtual_router_id %s' \\
+                  'advert_int 0.2' 'virtual_ipaddress {' 10.99.0.102 '}' '}' >/etc/keepalived/keepalived.conf
+                systemctl start keepalived
+                """.formatted(routerId));
+
+        Waiting.until(
+                "it has its address", LIMIT, () -> router.type("ip address").contains("10.99.0.102/"));
+        assertThat(machines.holders()).containsExactly(holder);
     }
 
     @Test

@@ -64,6 +64,10 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
 
     /** Locked accounts and hosts that are not set up have causes of their own. */
     public static final FeatureLevel MORE_CAUSES = new FeatureLevel(6);
+    /** Sign-ins end when their method is removed from the site's configuration. */
+    public static final FeatureLevel REMOVED_METHODS = new FeatureLevel(6);
+    /** Gateways send VRRP advertisements to each other's addresses. */
+    public static final FeatureLevel UNICAST_VRRP = new FeatureLevel(6);
 
     /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
     private static final int HIGHEST = 6;

@@ -1,5 +1,6 @@
 package io.usher.core.model.gateway;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
 
@@ -10,8 +11,13 @@ import io.usher.core.model.Range;
  * @param routerId the VRRP router id of a virtual IP; 0 for a load balancer
  * @param createdMillis when the host was set. Not a log time, which can be corrected: the CA that browsers trust is
  *     derived from it
+ * @param unicast whether VRRP goes only to the site's gateways. By multicast it also reaches other groups
  */
-public record SharedAddress(String host, int routerId, long createdMillis) {
+public record SharedAddress(
+        String host,
+        int routerId,
+        long createdMillis,
+        @AddedLater(level = 6) boolean unicast) {
     public static final int MAX_ROUTER_ID = 255;
     private static final int MAX_HOST = 253;
 

@@ -12,8 +12,9 @@ import java.util.List;
  * An IPv4 subnet to which this machine is attached.
  *
  * @param device name of its network interface
+ * @param ownAddress this machine's address in it
  */
-public record Subnet(String device, AddressRange range) {
+public record Subnet(String device, AddressRange range, String ownAddress) {
     /** A longer prefix leaves no room for a second gateway and an address to share. */
     private static final int MAX_PREFIX = 29;
 
@@ -24,8 +25,8 @@ public record Subnet(String device, AddressRange range) {
                         .filter(own -> own.getAddress() instanceof Inet4Address
                                 && !own.getAddress().isLoopbackAddress()
                                 && own.getNetworkPrefixLength() <= MAX_PREFIX)
-                        .map(own -> new Subnet(device.getName(), range(own))))
-                .distinct()
+                        .map(own -> new Subnet(
+                                device.getName(), range(own), own.getAddress().getHostAddress())))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static io.usher.node.accessrecord.CommandEvents.word;
 
 import io.usher.core.Outcome;
 import io.usher.core.command.Answer;
+import io.usher.core.command.ChangeSettings;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateSignIn;
@@ -16,6 +17,7 @@ import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.SignOutUser;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.command.VerifySecondFactor;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.SecondFactorsChanged;
@@ -74,11 +76,8 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
             redeemed(redeemed);
         } else if (command instanceof RenewCertificate renewal) {
             renewed(renewal);
-        } else if ((command instanceof MarkHostLost
-                        || command instanceof RemoveHost
-                        || command instanceof RevokeCertificates)
-                && has(SignInRemoved.class)) {
-            signedOutWithHost();
+        } else if (has(SignInRemoved.class)) {
+            reasonOfSignOuts(command).ifPresent(this::signedOutAll);
         }
         if (command instanceof VerifySecondFactor verified) {
             before.security().signIn(verified.tokenSha256()).ifPresent(this::factorChecked);
@@ -146,13 +145,21 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
         return new Who(user, source.clientAddress(), "", source.gateway());
     }
 
-    private void signedOutWithHost() {
+    private static Optional<String> reasonOfSignOuts(Command command) {
+        if (command instanceof MarkHostLost || command instanceof RemoveHost || command instanceof RevokeCertificates) {
+            return Optional.of("host-gone");
+        }
+        return Optional.of("method-removed")
+                .filter(reason -> command instanceof UpdateSiteConfig || command instanceof ChangeSettings);
+    }
+
+    private void signedOutAll(String reason) {
         Set<Event> removed = outcome.events().stream()
                 .filter(SignInRemoved.class::isInstance)
                 .collect(Collectors.toSet());
         before.security().signIns().all().stream()
                 .filter(signIn -> removed.contains(new SignInRemoved(signIn.id())))
-                .forEach(signIn -> add(AccessKind.SIGN_OUT, who(signIn.user(), ""), "host-gone"));
+                .forEach(signIn -> add(AccessKind.SIGN_OUT, who(signIn.user(), ""), reason));
     }
 
     private void factorsChanged(SecondFactorsChanged changed) {

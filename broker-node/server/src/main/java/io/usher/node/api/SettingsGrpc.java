@@ -24,6 +24,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.security.Lockouts;
 import io.usher.node.api.siteconfig.ConfigUpdates;
+import io.usher.node.api.siteconfig.EndedSignIns;
 import io.usher.node.api.siteconfig.PreparedUpdate;
 import io.usher.node.api.siteconfig.SignInLockouts;
 import io.usher.node.replication.Freshness;
@@ -106,7 +107,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
     /**
      * The commands that the changes translate to, or why some of them are refused.
      *
-     * @param lockouts returns who is locked out, or throws unless the request allows that
+     * @param lockouts returns who is locked out or signed out; throws for a lockout that the request does not allow
      */
     private record Draft(
             RequestId request,
@@ -187,9 +188,11 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
             Lockouts ofRoles = Lockouts.of(view, broker.commands());
             Optional<SignInLockouts> ofSignIn = config.map(update -> SignInLockouts.of(view, Caller.KEY.get(context)));
             SiteConfig after = draft.view().config();
+            List<String> signOuts = config.isPresent() ? EndedSignIns.of(view).warnings(after) : List.of();
             return new Draft(id, broker.commands(), refused, () -> {
                 List<String> all = new ArrayList<>(ofRoles.require(request));
                 ofSignIn.ifPresent(lockouts -> all.addAll(lockouts.require(after, request.getAllowLockout())));
+                all.addAll(signOuts);
                 return all;
             });
         }

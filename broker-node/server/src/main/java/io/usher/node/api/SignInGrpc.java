@@ -37,6 +37,7 @@ import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.RoleMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.mapping.UserFacts;
+import io.usher.node.api.signin.RemovedMethods;
 import io.usher.node.api.signin.SignInFields;
 import io.usher.node.api.signin.SignInUse;
 import io.usher.node.replication.Freshness;
@@ -98,7 +99,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                                 full.source().orElseThrow().clientAddress()));
             }
             return call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
-                    .thenCompose(level -> create(call, full.at(level.value())))
+                    .thenCompose(level -> create(call, full.at(level.value()), request))
                     .thenApply(found -> CreateSignInResponse.newBuilder()
                             .setHeader(call.header(found))
                             .setSignIn(toProto(requireSame(required(found), full), isPortal))
@@ -139,10 +140,12 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         return request.getPasswordChanged() ? command.afterPasswordChange(expired) : command;
     }
 
-    private CompletionStage<ReadResult<Optional<SignIn>>> create(Call call, CreateSignIn command) {
+    private CompletionStage<ReadResult<Optional<SignIn>>> create(
+            Call call, CreateSignIn command, CreateSignInRequest request) {
         // The id follows from the token, so that a late retry does not bring back a sign-in that has ended.
         return call.submit(command, "sign-in-" + command.tokenSha256().substring(0, 32))
-                .thenCompose(committed -> SecondFactorGate.requireNotWaiting(calls, call, command.tokenSha256()))
+                .thenCompose(committed -> RemovedMethods.endIfRemoved(call, request, command))
+                .thenCompose(checked -> SecondFactorGate.requireNotWaiting(calls, call, command.tokenSha256()))
                 .thenCompose(complete -> lookup.findWithLinks(call, command.tokenSha256()));
     }
 
@@ -160,7 +163,8 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                             .map(open -> create(
                                     call,
                                     new CreateSignIn(
-                                            token, open.claims(), Optional.of(source), "", "", link, Optional.empty())))
+                                            token, open.claims(), Optional.of(source), "", "", link, Optional.empty()),
+                                    CreateSignInRequest.getDefaultInstance()))
                             .orElseGet(() -> lookup.find(call, token)))
                     .thenApply(found -> RedeemSignInLinkResponse.newBuilder()
                             .setHeader(call.header(found))

@@ -34,6 +34,8 @@ class AccessRulesTest {
         RULE("An access rule denies the user, or the helper loses the role"),
         SECOND_FACTOR("A second factor becomes required"),
         DISABLED_ACCOUNT("The account is disabled in the directory"),
+        METHOD_REMOVED("The directory or provider is removed or replaced"),
+        REPLICA_ADDED("A replica or a CA is added to the directory"),
         SIGN_OUT("`usher sign-out`"),
         SIGN_OUT_ALL("`usher sign-out --all`"),
         IDLE_TIMEOUT("The pool's idle timeout");
@@ -64,7 +66,7 @@ class AccessRulesTest {
         }
     }
 
-    private static void apply(Reason reason, MemorySite site) throws LDAPException {
+    private static void apply(Reason reason, MemorySite site) throws LDAPException, IOException {
         List<String> users = Stream.of(Way.values()).map(Way::user).toList();
         switch (reason) {
             case RULE -> {
@@ -77,6 +79,15 @@ class AccessRulesTest {
                     site.disableAccount(user);
                 }
                 site.broker.elapse(Duration.ofMinutes(5));
+            }
+            case METHOD_REMOVED -> {
+                site.broker.usher("site config set --skip-test " + site.directorySettings());
+                site.broker.usher("site config unset sign-in.directory --skip-test");
+            }
+            case REPLICA_ADDED -> {
+                site.broker.usher("site config set --skip-test " + site.directorySettings());
+                site.broker.usher("site config set --skip-test "
+                        + site.directorySettings().replace("servers=", "servers=ldaps://127.0.0.1:1,"));
             }
             case SIGN_OUT -> users.forEach(user -> site.broker.usher("sign-out --yes " + user));
             case SIGN_OUT_ALL -> users.forEach(user -> site.broker.usher("sign-out --all --yes " + user));
@@ -103,6 +114,8 @@ class AccessRulesTest {
                                 .map(cell -> cell.replaceAll(",.*", ""))
                                 .toList()));
 
+        // A session has one helper at a time.
+        sites.get(site).site.host.endSharing();
         List<String> again = new ArrayList<>();
         for (Way way : Way.values()) {
             again.add(sites.get(site).connect(way).isPresent() ? "admitted" : "refused");

@@ -68,10 +68,10 @@ final class MemorySite implements AutoCloseable {
     /** Returns the arguments of {@code usher site config set} that connect the directory. */
     String directorySettings() throws IOException {
         Path password = Files.writeString(folder.resolve("password"), "secret");
-        return ("KEY.servers=ldaps://127.0.0.1:%d KEY.base=%s KEY.account=cn=usher"
+        return ("KEY.servers=%s KEY.base=%s KEY.account=cn=usher"
                         + " --from-file KEY.ca=%s/ca.crt --from-file KEY.password=%s")
                 .replace("KEY", "sign-in.directory")
-                .formatted(directory.getListenPort(), MemoryDirectory.BASE, folder, password);
+                .formatted(directoryUrl(), MemoryDirectory.BASE, folder, password);
     }
 
     /** Returns its session. The agent shares only the screen of an account that this machine has. */
@@ -104,6 +104,14 @@ final class MemorySite implements AutoCloseable {
 
     void disableAccount(String user) throws LDAPException {
         directory.modify(name(user), new Modification(ModificationType.ADD, "nsAccountLock", "true"));
+    }
+
+    void removeAccount(String user) throws LDAPException {
+        directory.delete(name(user));
+    }
+
+    String directoryUrl() {
+        return "ldaps://127.0.0.1:" + directory.getListenPort();
     }
 
     private static String name(String user) {

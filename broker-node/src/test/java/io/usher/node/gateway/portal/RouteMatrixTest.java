@@ -63,10 +63,13 @@ class RouteMatrixTest {
     private MemorySite site;
     private Portal portal;
     private String watchedSession;
+    private String removedCookie;
 
     private enum Identity {
         NOBODY,
         PASSWORD_ONLY,
+        /** An administrator whose provider has been removed since. */
+        REMOVED,
         USER,
         OPERATOR,
         ADMIN
@@ -93,7 +96,7 @@ class RouteMatrixTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> List.of(line.split(" {2,}")))
                 .map(cells -> new Row(
-                        cells.get(0), cells.subList(1, 6), cells.get(6), cells.get(7), cells.subList(8, cells.size())))
+                        cells.get(0), cells.subList(1, 7), cells.get(7), cells.get(8), cells.subList(9, cells.size())))
                 .toList();
     }
 
@@ -105,6 +108,10 @@ class RouteMatrixTest {
         site.broker.usher("role grant admin user:admin*");
         site.broker.usher("pool create empty");
         site.broker.usher("resource create full --pool=empty");
+        site.broker.usher("site config set --skip-test --allow-lockout sign-in.oidc.issuer=http://127.0.0.1:1"
+                + " sign-in.oidc.client-id=x");
+        removedCookie = signIn(Identity.ADMIN, SignIn.Method.METHOD_OPENID_CONNECT);
+        site.broker.usher("site config unset sign-in.oidc --allow-lockout --skip-test");
         watchedSession = site.openShareableDesktop();
         portal = open(Portal.REQUEST_TIMEOUT);
     }
@@ -196,6 +203,18 @@ class RouteMatrixTest {
     }
 
     @Test
+    void theHeartbeatTakesOnlyTinyFrames() throws Exception {
+        try (RawRequest socket = new RawRequest(portal, "GET /api/heartbeat", UPGRADE)) {
+            assertThat(socket.response().status()).isEqualTo(101);
+
+            assertThat(socket.exchange("818000000000")).as("a text").isEqualTo(0x81);
+            assertThat(socket.exchange("81fe010000000000"))
+                    .as("a close frame after the header of 256 bytes")
+                    .isEqualTo(0x88);
+        }
+    }
+
+    @Test
     void aRequestThatNeverEndsIsClosedAtEveryRoute() throws Exception {
         Map<String, RawRequest> slow = new HashMap<>();
         try (Portal hurried = open(Duration.ofSeconds(1))) {
@@ -218,14 +237,19 @@ class RouteMatrixTest {
 
     /** Returns the header with the cookie of a new account, which no earlier request has affected. */
     private String signIn(Identity identity) {
-        if (identity == Identity.NOBODY) {
-            return cookie(SignInToken.create());
-        }
+        return switch (identity) {
+            case NOBODY -> cookie(SignInToken.create());
+            case REMOVED -> removedCookie;
+            default -> signIn(identity, SignIn.Method.METHOD_DIRECTORY);
+        };
+    }
+
+    private String signIn(Identity identity, SignIn.Method method) {
         String user = identity.name().toLowerCase(Locale.ROOT) + accounts.incrementAndGet();
         String token = SignInToken.create();
         var request = CreateSignInRequest.newBuilder()
                 .setToken(token)
-                .setSignIn(SignIn.newBuilder().setUser(user).setMethod(SignIn.Method.METHOD_DIRECTORY))
+                .setSignIn(SignIn.newBuilder().setUser(user).setMethod(method))
                 .build();
         assertThatThrownBy(() -> site.client.call(SignInServiceGrpc.getCreateSignInMethod(), request))
                 .hasMessageContaining("second factor");
@@ -246,8 +270,10 @@ class RouteMatrixTest {
     /** A body that any route can parse, with a real launch if the caller gets one, and otherwise with wrong values. */
     private JsonObject everyField(Row row, String cookie) throws IOException {
         JsonObject body = new JsonObject("""
-                {"resource": "desk", "user": "stranger", "password": "wrong", "code": "000000", "place": "x",
+                {"resource": "desk", "password": "wrong", "code": "000000", "place": "x",
                  "purpose": "enroll-totp", "reason": "timeout", "milliseconds": 1, "launch": "x", "message": "x"}""");
+        // Another name each time, since wrong passwords are counted.
+        body.put("user", "guest" + accounts.incrementAndGet());
         if (row.line().matches(".*/(launch|rdp-file)")) {
             return body;
         }

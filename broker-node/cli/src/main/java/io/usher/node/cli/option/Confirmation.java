@@ -37,8 +37,13 @@ public final class Confirmation {
                     spec.commandLine(), "'" + spec.qualifiedName() + "' " + caution + "; confirm with --yes");
         }
         if (!yes && !terminal.confirms(question)) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, "nothing was changed", "the change was not confirmed", "answer y, or give --yes");
+            throw declined();
         }
+    }
+
+    /** The failure of a command whose question was not answered with yes. */
+    public static CommandFailedException declined() {
+        return new CommandFailedException(
+                ExitCode.FAILED, "nothing was changed", "the change was not confirmed", "answer y, or give --yes");
     }
 }

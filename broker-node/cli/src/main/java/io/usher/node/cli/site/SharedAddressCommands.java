@@ -61,6 +61,12 @@ final class SharedAddressCommands {
         private int routerId;
 
         @Option(
+                names = "--unicast",
+                description =
+                        "Switch the present virtual IP from multicast to unicast VRRP. A new one has that anyway.")
+        private boolean unicast;
+
+        @Option(
                 names = "--load-balancer",
                 paramLabel = "HOST",
                 description = "DNS name or IP address of your load balancer.")
@@ -71,7 +77,8 @@ final class SharedAddressCommands {
             if (virtualIp.isPresent() == loadBalancer.isPresent()) {
                 throw new ParameterException(spec().commandLine(), "give either --virtual-ip or --load-balancer");
             }
-            SharedAddress.Builder address = SharedAddress.newBuilder().setRouterId(routerId);
+            SharedAddress.Builder address =
+                    SharedAddress.newBuilder().setRouterId(routerId).setUnicast(unicast);
             virtualIp.ifPresent(address::setVirtualIp);
             loadBalancer.ifPresent(address::setLoadBalancer);
             SetSharedAddressResponse response = broker.call(

@@ -3,6 +3,7 @@ package io.usher.node.cli.siteconfig;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
+import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Printer;
@@ -33,6 +34,11 @@ abstract class ConfigChangeCommand extends ChangeCommand {
     @Option(names = "--etag", paramLabel = "ETAG", description = "Change only if the configuration has this etag.")
     private String etag = "";
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask before sign-ins are ended. Without a terminal the command never asks.")
+    private boolean isConfirmed;
+
     final ExitCode save(
             BrokerClient broker, Printer printer, ServedConfig site, List<SiteConfigValue> changes, String user) {
         UpdateSiteConfigRequest request = UpdateSiteConfigRequest.newBuilder()
@@ -41,6 +47,7 @@ abstract class ConfigChangeCommand extends ChangeCommand {
                 .setAllowLockout(allowsLockout)
                 .build();
         tests.requirePassed(this, broker, printer, request, user);
+        confirmSignOuts(broker, request);
         UpdateSiteConfigResponse response = broker.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), request);
         List<String> keys = response.getChangedKeysList();
         List<SiteConfigSetting> changed = site.settings().stream()
@@ -59,6 +66,20 @@ abstract class ConfigChangeCommand extends ChangeCommand {
                 .filter(machine -> machine.getState() == SiteConfigMachine.State.STATE_OVERRIDDEN)
                 .forEach(machine -> printNote(ConfigShowCommand.warning(machine)));
         return ExitCode.DONE;
+    }
+
+    private void confirmSignOuts(BrokerClient broker, UpdateSiteConfigRequest request) {
+        if (isDryRun() || isConfirmed || !surroundings().terminal().isInteractive()) {
+            return;
+        }
+        try (BrokerClient trial = broker.asDryRun()) {
+            int count = trial.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), request)
+                    .getEndedSignIns();
+            String question = "This ends " + count + (count == 1 ? " sign-in" : " sign-ins") + ". Continue?";
+            if (count > 0 && !surroundings().terminal().confirms(question)) {
+                throw Confirmation.declined();
+            }
+        }
     }
 
     private static TableLayout<SiteConfigSetting> layout(Map<String, List<String>> after) {

@@ -45,7 +45,9 @@ final class SharedAddressFollower implements AutoCloseable {
         try {
             follow(client.call(
                     SharedAddressServiceGrpc.getGetPortalIdentityMethod(),
-                    GetPortalIdentityRequest.getDefaultInstance(),
+                    GetPortalIdentityRequest.newBuilder()
+                            .setSupportsUnicast(true)
+                            .build(),
                     TIMEOUT));
             isFailing = false;
         } catch (CallFailedException e) {
@@ -66,7 +68,7 @@ final class SharedAddressFollower implements AutoCloseable {
         } else if (tls.isPresent() && !identity.getKeyAndCertificates().isEmpty()) {
             tls.get().setShared(identity.getKeyAndCertificates());
         }
-        virtualIp.follow(identity.getSharedAddress());
+        virtualIp.follow(identity.getSharedAddress(), identity.getVrrpPeersList());
     }
 
     @Override

@@ -43,7 +43,7 @@ final class VirtualIp {
     }
 
     /** Takes part in the address that the brokers have just named, or in none. The request's age ranks the gateway. */
-    synchronized void follow(SharedAddress wanted) throws IOException {
+    synchronized void follow(SharedAddress wanted, List<String> peers) throws IOException {
         Optional<Subnet> subnet = wanted.hasVirtualIp()
                 ? subnets().stream()
                         .filter(own -> own.range().contains(wanted.getVirtualIp()))
@@ -55,11 +55,24 @@ final class VirtualIp {
             return;
         }
         Path request = directory.get().resolve("virtual-ip");
-        if (subnet.isPresent()) {
-            write(request, wanted.getVirtualIp() + " " + wanted.getRouterId() + " " + device + "\n");
+        Optional<String> text = subnet.flatMap(own -> request(wanted, own, peers));
+        if (text.isPresent()) {
+            write(request, text.get());
         } else {
             Files.deleteIfExists(request);
         }
+    }
+
+    /** Empty until the brokers have this gateway's address: the holder would not send to it, so it would take over. */
+    static Optional<String> request(SharedAddress wanted, Subnet own, List<String> peers) {
+        String group = wanted.getVirtualIp() + " " + wanted.getRouterId() + " " + own.device();
+        if (!wanted.getUnicast()) {
+            return Optional.of(group + "\n");
+        }
+        List<String> others =
+                peers.stream().filter(peer -> !peer.equals(own.ownAddress())).toList();
+        return Optional.of(group + " " + own.ownAddress() + "\n" + String.join(" ", others) + "\n")
+                .filter(text -> peers.contains(own.ownAddress()));
     }
 
     private static void write(Path file, String text) throws IOException {
@@ -128,9 +141,12 @@ final class VirtualIp {
     synchronized VirtualIpStatus status() {
         VirtualIpStatus.Builder status = VirtualIpStatus.newBuilder().setState(state());
         try {
-            subnets().stream()
-                    .limit(GatewayProfile.MAX_ADDRESSES)
-                    .forEach(own -> status.addSubnets(own.range().value()));
+            subnets().stream().limit(GatewayProfile.MAX_ADDRESSES).forEach(own -> {
+                status.addAddresses(own.ownAddress());
+                if (!status.getSubnetsList().contains(own.range().value())) {
+                    status.addSubnets(own.range().value());
+                }
+            });
         } catch (SocketException e) {
             LOG.warn("cannot list the subnets of this machine: {}", e.getMessage());
         }

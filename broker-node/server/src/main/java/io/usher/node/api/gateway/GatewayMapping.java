@@ -19,6 +19,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.Times;
+import io.usher.node.wire.VirtualIps;
 import io.usher.proto.v1.Gateway.State;
 import io.usher.proto.v1.GatewayCertificate.Kind;
 import io.usher.proto.v1.GatewaySectionStatus;
@@ -59,7 +60,7 @@ final class GatewayMapping {
                                 .map(GatewayMapping::toCore)
                                 .toList(),
                         given.hasVirtualIp() && level.covers(FeatureLevel.SHARED_ADDRESS)
-                                ? Optional.of(toCore(given.getVirtualIp()))
+                                ? Optional.of(toCore(given.getVirtualIp(), level))
                                 : Optional.empty(),
                         given.getSectionsList().stream()
                                 .filter(status -> level.covers(FeatureLevel.SITE_CONFIG))
@@ -77,11 +78,15 @@ final class GatewayMapping {
         return new SectionStatus(given.getSection(), given.getOverridden(), given.getProblem());
     }
 
-    private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given) {
+    private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given, FeatureLevel level) {
         return new VirtualIpStatus(
                 VIRTUAL_IP_STATES.toCore(given.getState()),
                 given.getSubnetsList().stream().map(AddressRange::new).toList(),
-                Times.duration(given.getHeld()));
+                Times.duration(given.getHeld()),
+                given.getAddressesList().stream()
+                        .filter(address -> level.covers(FeatureLevel.UNICAST_VRRP))
+                        .map(address -> new AddressRange(VirtualIps.requireValid(address)))
+                        .toList());
     }
 
     static io.usher.proto.v1.Gateway toProto(Gateway gateway, LogTime now) {
@@ -104,6 +109,9 @@ final class GatewayMapping {
                 .ifPresent(status -> shown.getVirtualIpBuilder()
                         .setState(VIRTUAL_IP_STATES.toProto(status.state()))
                         .addAllSubnets(status.subnets().stream()
+                                .map(AddressRange::value)
+                                .toList())
+                        .addAllAddresses(status.addresses().stream()
                                 .map(AddressRange::value)
                                 .toList())
                         .setHeld(Times.of(status.held())));

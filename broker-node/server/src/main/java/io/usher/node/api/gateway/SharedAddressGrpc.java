@@ -9,10 +9,12 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.gateway.Gateway;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.pki.PortalCertificate;
 import io.usher.node.pki.SharedCertificate;
@@ -65,7 +67,8 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                                     host,
                                     routerId(
                                             request.getSharedAddress(),
-                                            found.value().siteId())),
+                                            found.value().siteId()),
+                                    isUnicast(request.getSharedAddress(), found.value())),
                             found.value()))
                     .thenCompose(command -> call.submit(command, request.getRequestId()))
                     .thenApply(committed -> SetSharedAddressResponse.newBuilder()
@@ -79,6 +82,9 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
         FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
         if (given.getRouterId() < 0 || given.getRouterId() > (given.hasVirtualIp() ? MAX_ROUTER_ID : 0)) {
             checks.violate("shared_address.router_id", "must be 1 to 255, and needs a virtual IP");
+        }
+        if (given.getUnicast() && !given.hasVirtualIp()) {
+            checks.violate("shared_address.unicast", "needs a virtual IP");
         }
         if (!given.hasLoadBalancer()) {
             return checks.required("shared_address.virtual_ip", () -> VirtualIps.requireValid(given.getVirtualIp()));
@@ -96,6 +102,27 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
         return given.hasVirtualIp() && given.getRouterId() == 0
                 ? 1 + Math.floorMod((siteId + "/" + given.getVirtualIp()).hashCode(), MAX_ROUTER_ID)
                 : given.getRouterId();
+    }
+
+    /**
+     * A firewall may allow only multicast, so an address that has it keeps it until an administrator says otherwise.
+     */
+    private static boolean isUnicast(SharedAddress given, Current site) {
+        if (!given.hasVirtualIp()) {
+            return false;
+        }
+        List<Gateway> unable = site.status().withoutUnicast(given.getVirtualIp());
+        boolean hasLevel = site.level().covers(FeatureLevel.UNICAST_VRRP);
+        if (given.getUnicast() && hasLevel && !unable.isEmpty()) {
+            throw InvalidFieldsException.of(
+                    "shared_address.unicast", "needs an upgrade of these gateways: " + SharedAddressStatus.ids(unable));
+        }
+        return given.getUnicast()
+                || site.status()
+                        .address()
+                        .filter(old -> old.isVirtualIp() && old.host().equals(given.getVirtualIp()))
+                        .map(old -> old.unicast())
+                        .orElse(hasLevel && unable.isEmpty());
     }
 
     private CompletionStage<SetSharedAddress> checked(SetSharedAddress command, Current site) {
@@ -133,7 +160,7 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
         calls.answer(
                 request,
                 observer,
-                call -> call.submit(new SetSharedAddress("", 0), request.getRequestId())
+                call -> call.submit(new SetSharedAddress("", 0, false), request.getRequestId())
                         .thenApply(committed -> RemoveSharedAddressResponse.newBuilder()
                                 .setHeader(call.header(committed))
                                 .build()));
@@ -146,12 +173,25 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                 observer,
                 call -> current(call).thenCompose(found -> {
                     var response = GetPortalIdentityResponse.newBuilder().setHeader(call.header(found));
-                    found.value().status().toProto().ifPresent(response::setSharedAddress);
+                    found.value()
+                            .status()
+                            .toProto()
+                            .ifPresent(shared -> response.setSharedAddress(asSeenBy(request, shared)));
+                    response.addAllVrrpPeers(found.value().status().peers());
                     return certificates
                             .issue(found.value().certificate())
                             .thenApply(
                                     pem -> response.setKeyAndCertificates(pem).build());
                 }));
+    }
+
+    /** A gateway that knows only multicast would not hear the others, and take the address too. */
+    private static SharedAddress asSeenBy(GetPortalIdentityRequest caller, SharedAddress shared) {
+        return shared.getUnicast() && !caller.getSupportsUnicast()
+                ? SharedAddress.newBuilder()
+                        .setLoadBalancer(shared.getVirtualIp())
+                        .build()
+                : shared;
     }
 
     /** Linearizable, because a gateway would give up the virtual IP after a stale answer. */

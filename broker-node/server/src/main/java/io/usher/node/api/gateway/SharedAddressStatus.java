@@ -20,13 +20,15 @@ import java.util.stream.Stream;
  * Who holds the shared address, according to the gateways' latest reports.
  *
  * @param portals the gateways that are up and have a portal
+ * @param peers the addresses of all gateways in the subnet of the virtual IP, also of those that are down
  */
-public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway> portals) {
+public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway> portals, List<String> peers) {
     /** A gateway notices and reports a move with some delay, so a shorter overlap is not a conflict. */
     private static final Duration TOLERATED_OVERLAP = Duration.ofSeconds(3);
 
     public SharedAddressStatus {
         portals = List.copyOf(portals);
+        peers = List.copyOf(peers);
     }
 
     public static SharedAddressStatus of(BrokerView view) {
@@ -35,7 +37,25 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
                 view.gateways().all().stream()
                         .filter(gateway ->
                                 gateway.isUp() && gateway.profile().virtualIp().isPresent())
+                        .toList(),
+                view.sharedAddress().filter(SharedAddress::unicast).stream()
+                        .flatMap(shared -> view.gateways().all().stream()
+                                .flatMap(gateway -> gateway.profile().virtualIp().stream())
+                                .flatMap(status -> status.addressBeside(shared.host()).stream()))
+                        .sorted()
+                        .distinct()
                         .toList());
+    }
+
+    /** Returns the gateways that could hold a virtual IP, but only by multicast. Below feature level 6 that is all. */
+    List<Gateway> withoutUnicast(String virtualIp) {
+        return portals.stream()
+                .filter(gateway -> gateway.profile()
+                        .virtualIp()
+                        .filter(status -> status.subnetOf(virtualIp).isPresent()
+                                && status.addressBeside(virtualIp).isEmpty())
+                        .isPresent())
+                .toList();
     }
 
     /** Returns the subnets in which a gateway could hold a virtual IP. */
@@ -80,19 +100,34 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
             inState(VirtualIpState.STANDBY).forEach(gateway -> shown.addStandbys(Names.of(gateway.id())));
             return shown.setVirtualIp(present.host())
                     .setRouterId(present.routerId())
+                    .setUnicast(present.unicast())
                     .build();
         });
     }
 
-    List<Condition> conditions() {
+    public List<Condition> conditions() {
         if (address.isEmpty() && portals.size() > 1) {
             return List.of(
                     ConditionType.REDUNDANCY.of("the " + portals.size() + " portals share no address, so users are"
                             + " cut off when theirs fails; set one with 'usher site set-address'"));
         }
         return address.filter(SharedAddress::isVirtualIp)
-                .map(present -> conditions("the virtual IP " + present.host()))
+                .map(present -> Stream.concat(
+                                conditions("the virtual IP " + present.host()).stream(), multicast(present).stream())
+                        .toList())
                 .orElse(List.of());
+    }
+
+    private Optional<Condition> multicast(SharedAddress present) {
+        if (present.unicast()
+                || portals.isEmpty()
+                || !withoutUnicast(present.host()).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ConditionType.SECURITY_SETTINGS.of("the virtual IP uses multicast, and disturbs any other"
+                + " VRRP group with the router id " + present.routerId() + "; allow IP protocol 112 between the"
+                + " gateways' addresses, and run 'usher site set-address --virtual-ip " + present.host()
+                + " --unicast'"));
     }
 
     private List<Condition> conditions(String virtualIp) {
@@ -110,12 +145,13 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
             found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of("no gateway holds " + virtualIp
                     + "; start one in its subnet, or change it with 'usher site set-address'"));
         } else if (holders.size() > 1) {
-            found.add(
-                    ConditionType.VIRTUAL_IP_UNAVAILABLE.of(virtualIp + " is held by several gateways (" + ids(holders)
-                            + "); allow VRRP (IP protocol 112 to 224.0.0.18) between them, or use a load balancer"));
+            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of(virtualIp + " is held by several gateways ("
+                    + ids(holders) + "); allow VRRP (IP protocol 112) between them, or use a load balancer"));
         } else if (standbys.isEmpty() && !outside.isEmpty()) {
-            found.add(ConditionType.REDUNDANCY.of("no gateway can take over " + virtualIp + ": the other portals ("
-                    + ids(outside) + ") are in another subnet, or listen on one address only; use a load balancer"));
+            found.add(ConditionType.REDUNDANCY.of(
+                    "no gateway can take over " + virtualIp + ": the other portals (" + ids(outside)
+                            + ") are in another subnet, listen on one address only, or need an upgrade;"
+                            + " use a load balancer"));
         }
         long ports = Stream.concat(holders.stream(), standbys.stream())
                 .map(SharedAddressStatus::port)
@@ -132,7 +168,7 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
         return gateway.profile().portalAddress().replaceFirst(".*:", "");
     }
 
-    private static String ids(List<Gateway> gateways) {
+    static String ids(List<Gateway> gateways) {
         return gateways.stream().map(gateway -> gateway.id().toString()).collect(Collectors.joining(", "));
     }
 }

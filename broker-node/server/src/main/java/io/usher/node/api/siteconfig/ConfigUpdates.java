@@ -79,7 +79,8 @@ public final class ConfigUpdates {
                 .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }
 
-    private record Current(SiteConfig config, boolean isAnswered, SignInLockouts lockouts) {}
+    private record Current(
+            SiteConfig config, FeatureLevel level, boolean isAnswered, SignInLockouts lockouts, EndedSignIns signIns) {}
 
     /** As in {@link Update}, each attempt has a request id of its own, so a retry passes through the same answers. */
     private record Attempts(Call call, Caller caller, PreparedUpdate update, boolean allowsLockout) {
@@ -89,15 +90,19 @@ public final class ConfigUpdates {
                             Freshness.LINEARIZABLE,
                             view -> new Current(
                                     view.config(),
+                                    view.featureLevel(),
                                     view.answer(ids.get(0)).isPresent(),
-                                    SignInLockouts.of(view, caller)))
+                                    SignInLockouts.of(view, caller),
+                                    EndedSignIns.of(view)))
                     .thenCompose(found -> submit(found.value(), ids));
         }
 
         private CompletionStage<UpdateSiteConfigResponse> submit(Current current, List<RequestId> ids) {
             SiteConfig before = current.config();
             // For a retry the log has the answer, and compares only the fingerprint.
-            UpdateSiteConfig command = current.isAnswered() ? update.replacement(before) : update.command(before);
+            UpdateSiteConfig command = current.isAnswered()
+                    ? update.replacement(before, List.of())
+                    : update.command(before, current.level());
             SiteConfig after = new SiteConfig(command.entries(), before.changed());
             List<String> warnings = current.lockouts().require(after, allowsLockout);
             return call.submit(command, ids.get(0))
@@ -107,6 +112,8 @@ public final class ConfigUpdates {
                                     .setHeader(call.header(Call.accepted(committed)))
                                     .addAllChangedKeys(after.differences(before))
                                     .addAllWarnings(warnings)
+                                    .addAllWarnings(current.signIns().warnings(after))
+                                    .setEndedSignIns(current.signIns().count(after))
                                     .build()));
         }
 

@@ -4,12 +4,15 @@ import com.google.common.hash.Hashing;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdateSiteConfig;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.configstore.Keyring;
 import io.usher.node.factor.FactorKey;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** A change of the configuration with the site keys that it needs, so that it becomes a command without waiting. */
@@ -36,20 +39,23 @@ public final class PreparedUpdate {
     }
 
     /** Returns the command for a configuration, or throws if the changes do not fit it. */
-    public UpdateSiteConfig command(SiteConfig current) {
+    public UpdateSiteConfig command(SiteConfig current, FeatureLevel level) {
         String etag = request.getEtag();
         if (!etag.isEmpty() && !etag.equals(current.changed().toString())) {
             throw ApiException.of(
                     Refusal.of(RefusalReason.ETAG_MISMATCH, "expected", etag, "found", current.changed()));
         }
         FactorKey key = sealingKey.orElseGet(FactorKey::create);
-        return replacement(new ConfigDraft(current, keyring, key, request.getChangesList()).toSave(catalog));
+        SiteConfig after = new ConfigDraft(current, keyring, key, request.getChangesList()).toSave(catalog);
+        return replacement(
+                after,
+                level.covers(FeatureLevel.REMOVED_METHODS) ? new ConfiguredMethods(current).endedBy(after) : List.of());
     }
 
     /** Returns the command that stores a configuration under the fingerprint of this request. */
-    UpdateSiteConfig replacement(SiteConfig config) {
+    UpdateSiteConfig replacement(SiteConfig config, List<SignInMethod> ended) {
         byte[] asked =
                 request.toBuilder().clearRequestId().clearValidateOnly().build().toByteArray();
-        return new UpdateSiteConfig(Optional.of(config.changed()), config.entries(), fingerprint(asked));
+        return new UpdateSiteConfig(Optional.of(config.changed()), config.entries(), fingerprint(asked), ended);
     }
 }

@@ -10,7 +10,6 @@ import io.usher.node.api.access.SignInLookup;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.proto.v1.ErrorReason;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +24,11 @@ import java.util.stream.Collectors;
  */
 public record SignInLockouts(SiteConfig before, Optional<SignInMethod> ofCaller, Set<SignInMethod> ofAdministrators) {
     private static final String HOST_ACCOUNTS = "sign-in.host-accounts";
-    private static final String SERVERS = "sign-in.directory.servers";
     private static final String ISSUER = "sign-in.oidc.issuer";
 
     /** Reads who depends on which method. While no administrator is signed in, any method may be theirs. */
     public static SignInLockouts of(BrokerView view, Caller caller) {
-        Set<SignInMethod> enabled = methods(view.config());
+        Set<SignInMethod> enabled = new ConfiguredMethods(view.config()).enabled();
         Set<SignInMethod> used = view.security().signIns().all().stream()
                 .map(signIn -> signIn.claims())
                 .filter(claims -> enabled.contains(claims.method()) && isAdministrator(view, claims))
@@ -53,8 +51,8 @@ public record SignInLockouts(SiteConfig before, Optional<SignInMethod> ofCaller,
 
     /** Returns the consequence of a new configuration, if it has one; throws unless that is allowed. */
     public List<String> require(SiteConfig after, boolean isAllowed) {
-        Set<SignInMethod> lost = methods(before);
-        lost.removeAll(methods(after));
+        Set<SignInMethod> lost = new ConfiguredMethods(before).enabled();
+        lost.removeAll(new ConfiguredMethods(after).enabled());
         if (before.find(ISSUER).isPresent() && !before.values(ISSUER).equals(after.values(ISSUER))) {
             lost.add(SignInMethod.OPENID_CONNECT);
         }
@@ -71,27 +69,7 @@ public record SignInLockouts(SiteConfig before, Optional<SignInMethod> ofCaller,
 
     private static String describe(String who, Set<SignInMethod> methods) {
         return who + " can no longer sign in with "
-                + methods.stream().sorted().map(SignInLockouts::name).collect(Collectors.joining(" or "))
+                + ConfiguredMethods.names(methods)
                 + (methods.contains(SignInMethod.HOST_ACCOUNT) ? " unless " + HOST_ACCOUNTS + " is true" : "");
-    }
-
-    private static String name(SignInMethod method) {
-        return switch (method) {
-            case HOST_ACCOUNT -> "a host account";
-            case DIRECTORY -> "the directory";
-            case OPENID_CONNECT -> "the current identity provider";
-            case CALLER -> "a console link";
-        };
-    }
-
-    private static Set<SignInMethod> methods(SiteConfig config) {
-        Set<SignInMethod> methods = EnumSet.noneOf(SignInMethod.class);
-        config.find(SERVERS).ifPresent(entry -> methods.add(SignInMethod.DIRECTORY));
-        config.find(ISSUER).ifPresent(entry -> methods.add(SignInMethod.OPENID_CONNECT));
-        List<String> hostAccounts = config.values(HOST_ACCOUNTS);
-        if (hostAccounts.isEmpty() ? methods.isEmpty() : Boolean.parseBoolean(hostAccounts.get(0))) {
-            methods.add(SignInMethod.HOST_ACCOUNT);
-        }
-        return methods;
     }
 }

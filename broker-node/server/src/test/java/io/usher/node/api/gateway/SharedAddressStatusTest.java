@@ -65,12 +65,13 @@ class SharedAddressStatusTest {
     }
 
     private static SharedAddressStatus status(Gateway... gateways) {
-        return new SharedAddressStatus(Optional.of(new SharedAddress("10.0.0.100", 7, 0)), List.of(gateways));
+        return new SharedAddressStatus(
+                Optional.of(new SharedAddress("10.0.0.100", 7, 0, true)), List.of(gateways), List.of());
     }
 
     private static Gateway gateway(String id, VirtualIpState state, long sinceSecond, long reportedSecond) {
         VirtualIpStatus status =
-                new VirtualIpStatus(state, List.of(), Duration.ofSeconds(reportedSecond - sinceSecond));
+                new VirtualIpStatus(state, List.of(), Duration.ofSeconds(reportedSecond - sinceSecond), List.of());
         return new Gateway(
                 new GatewayId(id),
                 new GatewayProfile("1", "0.0.0.0:443", List.of(), List.of(), Optional.of(status)),

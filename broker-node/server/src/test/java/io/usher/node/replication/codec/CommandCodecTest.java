@@ -9,6 +9,8 @@ import com.google.protobuf.UnknownFieldSet;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.command.SetSharedAddress;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.StoredNames;
@@ -17,6 +19,7 @@ import io.usher.core.model.pool.CounterWeights;
 import io.usher.core.model.pool.Counters;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.proto.internal.v1.CountersRecord;
 import io.usher.proto.internal.v1.CreatePoolCommand;
 import io.usher.proto.internal.v1.Envelope;
@@ -72,6 +75,16 @@ class CommandCodecTest {
         assertThat(CommandCodec.decode(CommandCodec.encode(named))).isEqualTo(named);
         Proposal nameless = new Proposal(Optional.empty(), command);
         assertThat(CommandCodec.decode(CommandCodec.encode(nameless))).isEqualTo(nameless);
+    }
+
+    /** The samples keep the bytes of level 5. */
+    @Test
+    void readsTheFieldsOfLevelSixBack() {
+        for (Command command : List.of(
+                new SetSharedAddress("10.0.0.100", 7, true),
+                new UpdateSiteConfig(Optional.empty(), List.of(), 7, List.of(SignInMethod.DIRECTORY)))) {
+            readsWhatItWrote(command);
+        }
     }
 
     @Test

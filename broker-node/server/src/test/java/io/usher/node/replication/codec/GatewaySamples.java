@@ -37,7 +37,10 @@ final class GatewaySamples {
                     List.of("0.0.0.0:3389"),
                     List.of(new GatewayCertificate(CertificateUse.ACME, new LogTime(1_000), new LogTime(9_000))),
                     Optional.of(new VirtualIpStatus(
-                            VirtualIpState.HOLDER, List.of(new AddressRange("10.0.0.0/24")), Duration.ofSeconds(2))),
+                            VirtualIpState.HOLDER,
+                            List.of(new AddressRange("10.0.0.0/24")),
+                            Duration.ofSeconds(2),
+                            List.of(new AddressRange("10.0.0.1")))),
                     List.of(new SectionStatus("windows", true, "no route"))),
             GatewayState.STOPPED,
             new LogTime(2_000),
@@ -45,7 +48,7 @@ final class GatewaySamples {
 
     static final List<Command> COMMANDS = List.of(
             new RegisterGateway(GATEWAY.id(), withoutVirtualIp(GATEWAY.profile()), true),
-            new SetSharedAddress("10.0.0.100", 7),
+            new SetSharedAddress("10.0.0.100", 7, false),
             new MarkGatewayDown(GATEWAY.id()),
             new RemoveGateway(GATEWAY.id()),
             new UpdateBranding(Optional.of(new LogPosition(7, 1)), BRANDING));

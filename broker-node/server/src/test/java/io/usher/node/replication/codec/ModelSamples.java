@@ -133,7 +133,7 @@ final class ModelSamples {
             FeatureLevel.highest(),
             Optional.of(SecuritySamples.SETTINGS),
             Optional.of(GatewaySamples.BRANDING),
-            Optional.of(new SharedAddress("10.0.0.100", 7, 4_000)),
+            Optional.of(new SharedAddress("10.0.0.100", 7, 4_000, true)),
             Optional.of(ConfigSamples.CONFIG),
             at(5, 1));
 

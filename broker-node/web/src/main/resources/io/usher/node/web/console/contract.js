@@ -437,6 +437,7 @@ export const MESSAGES = {
   "SetSharedAddressResponse": {"header": "ResponseHeader"},
   "SharedAddress": {
     "virtualIp": "text", "loadBalancer": "text", "routerId": "number", "holders": "text[]", "standbys": "text[]",
+    "unicast": "flag",
   },
   "SignIn": {
     "user": "text", "groups": "text[]", "method": "text", "expireTime": "time", "roles": "text[]", "salt": "text",
@@ -483,7 +484,9 @@ export const MESSAGES = {
   "UpdateResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
   "UpdateScheduleResponse": {"header": "ResponseHeader", "schedule": "Schedule"},
   "UpdateSecuritySettingsResponse": {"header": "ResponseHeader", "securitySettings": "SecuritySettings"},
-  "UpdateSiteConfigResponse": {"header": "ResponseHeader", "changedKeys": "text[]", "warnings": "text[]"},
+  "UpdateSiteConfigResponse": {
+    "header": "ResponseHeader", "changedKeys": "text[]", "warnings": "text[]", "endedSignIns": "number",
+  },
   "UpdateSiteResponse": {"header": "ResponseHeader", "site": "Site"},
   "UsageHour": {"startTime": "time", "peakSessions": "number", "seats": "number"},
   "UserResource": {
@@ -495,5 +498,5 @@ export const MESSAGES = {
     "user": "text", "totp": "flag", "passkeys": "number", "wrongCodes": "number", "unlockTime": "time",
     "linkExpireTime": "time",
   },
-  "VirtualIpStatus": {"state": "text", "subnets": "text[]", "held": "span"},
+  "VirtualIpStatus": {"state": "text", "subnets": "text[]", "held": "span", "addresses": "text[]"},
 };
