@@ -200,7 +200,7 @@ install_tools() {
 # start their own. A server that was there before goes on. Uses as_root of its caller.
 install_packages() {
   local policy=/usr/sbin/policy-rc.d status=0 service new_services=()
-  for service in xrdp xrdp-sesman prometheus postgresql nginx slapd smbd nmbd samba-ad-dc winbind ssh; do
+  for service in xrdp xrdp-sesman prometheus postgresql nginx squid slapd smbd nmbd samba-ad-dc winbind ssh; do
     [[ -e "/lib/systemd/system/$service.service" ]] || new_services+=("$service")
   done
   # In a subshell, so that the policy goes away however the installation ends.

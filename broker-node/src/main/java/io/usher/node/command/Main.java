@@ -11,6 +11,7 @@ import io.usher.node.cli.UsageFailures;
 import io.usher.node.command.local.ConfigurationFlags;
 import io.usher.node.command.local.ProcessStarters;
 import io.usher.node.process.ChildProcess;
+import io.usher.node.web.OutboundProxy;
 import io.usher.node.wire.HostNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -34,6 +35,7 @@ public final class Main {
      */
     public static void main(String[] arguments) {
         HostNames.followTheSystem();
+        OutboundProxy.makeDirectTheDefault();
         ChildProcess.avoidSpawnHelper();
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         // The command line takes the stream from there, and detects the terminal's encoding.

@@ -19,6 +19,7 @@ import io.usher.node.rdp.Routing;
 import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.web.OutboundHttp;
+import io.usher.node.web.OutboundProxy;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.OwnHostsFile;
 import java.io.IOException;
@@ -134,7 +135,7 @@ class HostNamesTest {
         }
 
         private static int status(Optional<SSLContext> tls, String server) throws IOException, InterruptedException {
-            return new OutboundHttp(tls, TIME, 0)
+            return new OutboundHttp(tls, TIME, 0, OutboundProxy.DIRECT)
                     .send(
                             HttpRequest.newBuilder(URI.create("https://" + server))
                                     .build(),

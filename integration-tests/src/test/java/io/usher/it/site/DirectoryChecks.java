@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.usher.it.signin.Slapd;
+import io.usher.it.signin.Squid;
 import io.usher.node.oidc.TestProvider;
 import io.usher.node.tls.TrustSource;
 import io.usher.testing.FreePorts;
@@ -18,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A directory and an identity provider in the site's configuration, at the portals of m1 and m2. */
+/** A directory, and an identity provider behind an HTTP proxy, at the portals of m1 and m2. */
 record DirectoryChecks(SetUpSite site, Path folder) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String PASSWORD = "known-to-slapd-alone";
@@ -28,17 +29,25 @@ record DirectoryChecks(SetUpSite site, Path folder) {
     void allPortalsFollow() throws Exception {
         site.usher("role grant operator group:staff");
         try (Slapd slapd = Slapd.start(folder, PASSWORD);
-                TestProvider provider = TestProvider.start("127.0.0.1", folder).user("otto", PASSWORD, "staff")) {
+                Squid proxy = new Squid(folder);
+                ChatServer chat = new ChatServer(folder);
+                TestProvider provider =
+                        TestProvider.named(Squid.PROVIDER, folder).user("otto", PASSWORD, "staff")) {
             awaitListed("m1");
             connectDirectory(slapd);
-            switchToProvider(provider);
+            connectWebhook(proxy, chat);
+            switchToProvider(provider, proxy);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(chat.bodies())
+                            .anyMatch(body ->
+                                    body.contains("changed the sign-in servers") && body.contains(Squid.PROVIDER)));
             for (String machine : List.of("m1", "m2")) {
                 assertThat(site.machine(machine).log("gateway")
                                 + site.machine(machine).log("broker"))
                         .doesNotContain(PASSWORD);
             }
         } finally {
-            site.usher("site config unset sign-in agentless-hosts");
+            site.usher("site config unset sign-in agentless-hosts webhook http-proxy");
             site.usher("role revoke operator group:staff --yes");
         }
         awaitMethods("\"password\":true,\"provider\":false");
@@ -62,23 +71,35 @@ record DirectoryChecks(SetUpSite site, Path folder) {
         awaitListed("m2");
     }
 
-    private void switchToProvider(TestProvider provider) throws Exception {
+    private void connectWebhook(Squid proxy, ChatServer chat) throws Exception {
+        site.usher("site config set " + proxy.setting());
+
+        assertThat(site.machine("home")
+                        .attempt("site config set " + chat.settings("denied.example"))
+                        .output())
+                .contains("the proxy 127.0.0.1:", "refused the connection with status 403");
+        assertThat(site.usher("site config set " + chat.settings(Squid.CHAT))).contains("accepted with status 202");
+    }
+
+    private void switchToProvider(TestProvider provider, Squid proxy) throws Exception {
         int port = FreePorts.next(1);
         // m3 is not the primary, and neither gateway is connected to it.
         String output = site.usher("site config set --unset sign-in.directory agentless-hosts.port=" + port + " "
                 + provider.settings() + " --server " + site.machine("m3").address() + ":7400");
+        assertThat(output).containsPattern("this change ends \\d+ sign-ins with the directory");
         awaitMethods("\"password\":false,\"provider\":true");
         for (String machine : List.of("m1", "m2")) {
             assertThat(output).contains("https://" + site.portal(machine) + "/oidc/callback");
-            assertThat(signInAt(provider, machine)).contains("\"user\":\"otto\",\"staff\":true");
+            assertThat(signInAt(provider, proxy, machine)).contains("\"user\":\"otto\",\"staff\":true");
             new Socket(site.machine(machine).address(), port).close();
         }
     }
 
-    private String signInAt(TestProvider provider, String machine) throws Exception {
+    private String signInAt(TestProvider provider, Squid proxy, String machine) throws Exception {
         HttpClient atPortal =
                 site.browser(machine).cookieHandler(new CookieManager()).build();
         HttpClient atProvider = HttpClient.newBuilder()
+                .proxy(proxy.forBrowsers())
                 .sslContext(TrustSource.context(Optional.of(new TrustSource.InFile(provider.authority()))))
                 .build();
         String form = redirect(atPortal, request("https://" + site.portal(machine) + "/oidc/start"));

@@ -55,7 +55,9 @@ record Machine(String name, Path root, String address) {
         return "export JAVA_HOME='" + JDK + "' USHER_STORAGE_MINIMUM_FREE=64MiB"
                 // A busy machine must cause no election.
                 + " USHER_ELECTION_LEAST_TIMEOUT=1s USHER_ELECTION_MOST_TIMEOUT=2s"
-                + " USHER_JAVA_OPTS='" + SERVICE_OPTIONS + "'\n"
+                // No proxy listens there, and traffic within the site must ignore it.
+                + " USHER_JAVA_OPTS='" + SERVICE_OPTIONS
+                + " -Dhttps.proxyHost=127.0.0.1 -Dhttps.proxyPort=1 -Dhttp.nonProxyHosts='\n"
                 + "exec '" + USHER + "' " + command + " --config '" + root + "/etc/usher/" + service + ".yaml'"
                 + flags + "\n";
     }

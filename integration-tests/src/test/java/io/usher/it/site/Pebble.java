@@ -2,6 +2,7 @@ package io.usher.it.site;
 
 import static org.awaitility.Awaitility.await;
 
+import io.usher.it.signin.Squid;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
@@ -52,7 +53,7 @@ final class Pebble implements AutoCloseable {
      */
     void start(URI validated, Duration lifetime) throws Exception {
         Authority authority = Authority.create("Pebble API", Instant.now(), Duration.ofDays(1));
-        Holder server = new Holder("pebble", List.of(), List.of(HOST));
+        Holder server = new Holder("pebble", List.of(), List.of(HOST, Squid.ACME));
         PemFiles.write(folder, "api", authority.issue(server, Purpose.SERVER, Instant.now(), Duration.ofDays(1)));
         PemFiles.writeCertificate(apiAuthority(), authority.credentials().certificate());
         Files.writeString(folder.resolve("pebble.json"), """
@@ -92,6 +93,10 @@ final class Pebble implements AutoCloseable {
 
     String directory() {
         return "https://" + api + "/dir";
+    }
+
+    String directoryBehindProxy() {
+        return directory().replace(HOST, Squid.ACME);
     }
 
     Path apiAuthority() {

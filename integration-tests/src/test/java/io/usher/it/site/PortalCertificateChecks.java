@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.usher.it.signin.Squid;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
@@ -39,13 +40,15 @@ record PortalCertificateChecks(SetUpSite site, Path folder) {
         Path process = site.machine("m2").root().resolve("programs/usher-gateway.service.pid");
         String before = Files.readString(process);
         site.usher("site install-certificate " + pfxIn(folder) + " --name " + ORDERED_NAME);
-        try (Pebble pebble = new Pebble(Files.createDirectory(folder.resolve("pebble")))) {
+        try (Pebble pebble = new Pebble(Files.createDirectory(folder.resolve("pebble")));
+                Squid proxy = new Squid(folder)) {
             assertThat(visit("m1", UPLOADED_NAME, folder.resolve("root.crt")).certificate())
                     .isEqualTo(visit("m2", UPLOADED_NAME, folder.resolve("root.crt"))
                             .certificate());
 
             pebble.start(portal("m2"), Duration.ofDays(90));
-            site.usher("site config set portal.acme.directory=" + pebble.directory());
+            site.usher(
+                    "site config set " + proxy.setting() + " portal.acme.directory=" + pebble.directoryBehindProxy());
             aGatewaysOwnCertificateComesFirst();
             awaitOutput("cluster status", "TLS with the CA failed");
             site.awaitPortal("m2");
@@ -60,7 +63,7 @@ record PortalCertificateChecks(SetUpSite site, Path folder) {
             }
             assertThat(process).hasContent(before);
         } finally {
-            site.usher("site config unset portal");
+            site.usher("site config unset portal http-proxy");
         }
     }
 

@@ -5,6 +5,8 @@ import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import io.usher.core.forecast.ConditionNow;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.audit.AuditChange;
+import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.gateway.GatewayId;
@@ -12,6 +14,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.notification.Notification;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
+import io.usher.core.model.security.Origin;
 import io.usher.node.api.health.HealthWarnings;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.NotificationMapping;
@@ -96,6 +99,30 @@ public final class NotificationMessages {
                 .setNotification(unlogged(rule, incident, isOver, isOver ? now : raised));
         named.forEach(listed -> message.addConditions(ConditionMessages.toProto(listed)));
         return message(message);
+    }
+
+    /** Returns the message that the servers which check passwords or issue tokens were changed. */
+    public Message ofSignInServers(AuditEntry entry, List<AuditChange> changes) {
+        String incident = site + "/sign-in-servers/" + entry.position();
+        String what = changes.stream().map(NotificationMessages::text).collect(Collectors.joining("; "));
+        String who = entry.origin().map(Origin::identity).orElse("the local administrator");
+        return message(
+                incident,
+                who + " changed the sign-in servers of site " + site + ": " + what + "; see 'usher audit list'",
+                unlogged(
+                        "sign-in-servers",
+                        incident,
+                        false,
+                        Instant.ofEpochMilli(entry.time().epochMillis())),
+                new ConditionNow(0, List.of(), List.of()));
+    }
+
+    private static String text(AuditChange change) {
+        if (change.after().isEmpty()) {
+            return change.field() + " was unset";
+        }
+        return change.field()
+                + (change.after().contains("-----BEGIN") ? " has other certificates" : " is now " + change.after());
     }
 
     private static io.usher.proto.v1.Notification unlogged(String rule, String incident, boolean isOver, Instant time) {

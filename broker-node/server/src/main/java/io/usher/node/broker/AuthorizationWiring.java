@@ -28,7 +28,8 @@ record AuthorizationWiring(ServerSettings settings, Replication replication, Bro
                 .forEach(identity -> RoleMapping.warning(identity)
                         .ifPresent(warning -> LOG.warn("security.administrators: {}", warning)));
         Optional<OidcTokens> tokens = settings.oidc().isPresent()
-                ? Optional.of(open.add(OidcTokens.start(settings.oidc().get(), Clock.systemUTC())))
+                ? Optional.of(open.add(OidcTokens.start(
+                        settings.oidc().get(), Clock.systemUTC(), SiteConfigWiring.proxy(replication))))
                 : Optional.empty();
         CatchUpCheck catchUp = new CatchUpCheck(replication);
         threads.repeat(CatchUpCheck.TICK, catchUp::tick);

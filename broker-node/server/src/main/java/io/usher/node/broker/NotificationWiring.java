@@ -17,6 +17,7 @@ import io.usher.node.notice.NoPrimaryAlert;
 import io.usher.node.notice.NotificationSender;
 import io.usher.node.notice.Receiver;
 import io.usher.node.notice.Script;
+import io.usher.node.notice.SignInServerAlert;
 import io.usher.node.notice.SiteTarget;
 import io.usher.node.notice.Webhook;
 import io.usher.node.replication.Deadline;
@@ -24,6 +25,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.siteconfig.section.MailSection;
 import io.usher.node.siteconfig.section.NotificationsSection;
+import java.net.ProxySelector;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +57,7 @@ final class NotificationWiring {
     private final DeliveryHealth health = new DeliveryHealth(InstantSource.system());
     private final Receiver receiver;
     private final ConditionAlerts alerts;
+    private final SignInServerAlert signInServers;
     private volatile List<ConfigEntry> lastTargets = List.of();
 
     NotificationWiring(BrokerServices.Foundation parts, BrokerThreads threads) {
@@ -63,10 +66,12 @@ final class NotificationWiring {
         this.threads = threads;
         this.messages = new NotificationMessages(new SiteId(config.siteId()), new BrokerId(config.brokerId()));
         this.store = SiteConfigWiring.store(config, replication, parts.channels(), threads);
-        this.targets = SiteTarget.all(store::read);
-        this.own = receiver(config.notifications());
+        ProxySelector proxy = SiteConfigWiring.proxy(replication);
+        this.targets = SiteTarget.all(store::read, proxy);
+        this.own = receiver(config.notifications(), proxy);
         this.receiver = health.recording(own.orElseGet(() -> SiteTarget.toEach(targets)));
         this.alerts = new ConditionAlerts(messages, receiver);
+        this.signInServers = new SignInServerAlert(messages, receiver);
     }
 
     /** Returns the problems of the targets. */
@@ -113,7 +118,7 @@ final class NotificationWiring {
         }
     }
 
-    /** Sends the conditions that last, if the site wants that. */
+    /** Sends the conditions that last, if the site wants that, and changes of the sign-in servers. */
     void alertOf(Supplier<List<ListedCondition>> conditions) {
         AtomicBoolean isBusy = new AtomicBoolean();
         threads.repeat(ConditionMonitor.TICK.dividedBy(2), () -> {
@@ -135,9 +140,14 @@ final class NotificationWiring {
             health.reset();
         }
         alerts.update(conditions, settings.sendsConditions() && replication.leading(), Instant.now());
+        signInServers.update(settings.signInChanges(), settings.hasTarget(), replication.leading(), Instant.now());
     }
 
-    private record Settings(List<ConfigEntry> targets, boolean sendsConditions) {}
+    private record Settings(
+            List<ConfigEntry> targets,
+            boolean hasTarget,
+            boolean sendsConditions,
+            SignInServerAlert.Changes signInChanges) {}
 
     private Settings settings(BrokerView view) {
         List<ConfigEntry> entries = targets.stream()
@@ -147,7 +157,8 @@ final class NotificationWiring {
         boolean isOn = ConfigStore.withoutSecrets(view, new NotificationsSection())
                 .find(NotificationsSection.CONDITIONS)
                 .orElse(false);
-        return new Settings(entries, isOn && (own.isPresent() || !entries.isEmpty()));
+        boolean hasTarget = own.isPresent() || !entries.isEmpty();
+        return new Settings(entries, hasTarget, isOn && hasTarget, signInServers.changes(view));
     }
 
     private static void log(String task, @Nullable Throwable failure) {
@@ -156,10 +167,10 @@ final class NotificationWiring {
         }
     }
 
-    private static Optional<Receiver> receiver(ServerConfig.Notifications notifications) {
+    private static Optional<Receiver> receiver(ServerConfig.Notifications notifications, ProxySelector proxy) {
         return notifications
                 .webhook()
-                .<Receiver>map(Webhook::new)
+                .<Receiver>map(file -> new Webhook(file, proxy))
                 .or(() -> notifications.script().map(Script::new));
     }
 }

@@ -9,8 +9,13 @@ import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.factor.FactorKeyFiles;
 import io.usher.node.peer.PeerChannels;
+import io.usher.node.replication.Deadline;
+import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
+import io.usher.node.siteconfig.section.HttpProxySection;
 import io.usher.node.siteconfig.section.SiteSections;
+import io.usher.node.web.OutboundProxy;
+import java.time.Duration;
 
 /** Connects the site's configuration with a broker's state and site keys. */
 final class SiteConfigWiring {
@@ -21,6 +26,16 @@ final class SiteConfigWiring {
             ServerConfig config, Replication replication, PeerChannels channels, BrokerThreads threads) {
         FactorKeyFiles files = new FactorKeyFiles(config.storage().directory());
         return new ConfigStore(replication, FactorKeyKeeper.keys(files, config, replication, channels, threads.disk()));
+    }
+
+    /** Also works without a primary, when notifications matter most. */
+    static OutboundProxy proxy(Replication replication) {
+        return new OutboundProxy(() -> replication
+                .read(
+                        Freshness.STALE,
+                        Deadline.after(Duration.ofSeconds(1)),
+                        view -> ConfigStore.withoutSecrets(view, new HttpProxySection()))
+                .thenApply(found -> found.value()));
     }
 
     static GatewayConfigGrpc forGateways(

@@ -32,8 +32,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -46,6 +49,8 @@ final class MailDelivery {
 
     private static final int MAX_BYTES_FROM_SERVER = 256 << 10;
     private static final int MAX_REPLY = 200;
+    private static final Pattern STATUS = Pattern.compile("\\d{3}(?:[ -](\\d\\.\\d{1,3}\\.\\d{1,3}))?\\b");
+    private static final Set<String> PASSWORDS_MAY_BE_OFF = Set.of("5.7.30", "5.7.139");
     private static final Logger LOG = LoggerFactory.getLogger(MailDelivery.class);
 
     private final ConfigValues values;
@@ -203,12 +208,24 @@ final class MailDelivery {
             return "no answer within " + timeout.toSeconds() + " s";
         }
         if (failure instanceof AuthenticationFailedException) {
-            // The server's reply may quote what it was sent.
-            return "the server refused the account, or supports neither PLAIN nor LOGIN";
+            return refusal(String.valueOf(failure.getMessage()));
         }
         String text =
                 Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "connection failed");
         return Identifier.sanitizeText(text, MAX_REPLY).strip();
+    }
+
+    /** Shows only the codes of the reply, which may quote what the server was sent. */
+    private static String refusal(String reply) {
+        Matcher codes = STATUS.matcher(reply);
+        if (!codes.lookingAt()) {
+            return "the server refused the account, or supports neither PLAIN nor LOGIN";
+        }
+        String refused =
+                "the server refused the account with status " + codes.group().replace('-', ' ');
+        return PASSWORDS_MAY_BE_OFF.contains(String.valueOf(codes.group(1)))
+                ? refused + ", as Microsoft 365 also does if it accepts no passwords (then use a relay)"
+                : refused;
     }
 
     /** The outcome of the attempt is settled by then. */

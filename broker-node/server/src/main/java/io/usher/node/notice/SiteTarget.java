@@ -10,6 +10,7 @@ import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.MailSection;
 import io.usher.node.siteconfig.section.WebhookSection;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -60,10 +61,12 @@ public final class SiteTarget implements Receiver {
      *
      * @param store reads a section with its secrets, also without a primary
      */
-    public static List<SiteTarget> all(Function<ConfigSection, CompletionStage<ConfigValues>> store) {
+    public static List<SiteTarget> all(
+            Function<ConfigSection, CompletionStage<ConfigValues>> store, ProxySelector proxy) {
         Duration limit = Duration.ofSeconds(SECONDS);
         return List.of(
-                new SiteTarget(new WebhookSection(), store, SiteWebhook::send),
+                new SiteTarget(
+                        new WebhookSection(), store, (values, message) -> SiteWebhook.send(values, message, proxy)),
                 new SiteTarget(
                         new MailSection(), store, (values, message) -> new MailDelivery(values, limit).send(message)));
     }

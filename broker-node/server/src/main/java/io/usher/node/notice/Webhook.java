@@ -7,6 +7,7 @@ import io.usher.node.web.OutboundHttp;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
@@ -30,18 +31,19 @@ public final class Webhook implements Receiver {
 
     private final Path file;
 
-    /** The answer is not read, since it may be endless. */
-    private final OutboundHttp http = new OutboundHttp(Optional.empty(), TIME, 0);
+    private final OutboundHttp http;
 
     /** @param file its first line is the address, each further one a header, such as {@code Authorization: Bearer X} */
-    public Webhook(Path file) {
+    public Webhook(Path file, ProxySelector proxy) {
+        this.http = new OutboundHttp(Optional.empty(), TIME, 0, proxy);
         this.file = file;
     }
 
     @Override
     public Optional<String> tell(Message message) {
         try {
-            int status = post(http, WebhookFile.read(file), message);
+            int status = post(http, WebhookFile.read(file), message.id(), message.json())
+                    .status();
             return status / 100 == 2 ? Optional.empty() : Optional.of("status " + status);
         } catch (IllegalArgumentException e) {
             LOG.warn("{}: {}", UNUSABLE, e.getMessage());
@@ -54,13 +56,13 @@ public final class Webhook implements Receiver {
         }
     }
 
-    /** Returns the status of the answer. */
-    static int post(OutboundHttp http, WebhookFile target, Message message) throws IOException, InterruptedException {
+    static OutboundHttp.Response post(OutboundHttp http, WebhookFile target, String id, String json)
+            throws IOException, InterruptedException {
         HttpRequest request = request(target)
                 .setHeader("Content-Type", "application/json")
-                .setHeader("Idempotency-Key", message.id())
+                .setHeader("Idempotency-Key", id)
                 .build();
-        return http.send(request, Optional.of(message.json())).status();
+        return http.deliver(request, json);
     }
 
     private static HttpRequest.Builder request(WebhookFile webhook) throws IOException {
@@ -85,6 +87,9 @@ public final class Webhook implements Receiver {
         }
         if (failure instanceof UnreadableTextException) {
             return UNUSABLE + ": " + failure.getMessage();
+        }
+        if (failure instanceof OutboundHttp.ProxyException) {
+            return String.valueOf(failure.getMessage());
         }
         if (failure instanceof HttpTimeoutException) {
             return "no answer within " + SECONDS + " s";

@@ -25,6 +25,7 @@ import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.Health;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.oidc.OidcTokens;
+import io.usher.node.web.OutboundProxy;
 import io.usher.proto.v1.AssignmentServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListSessionsRequest;
@@ -84,7 +85,8 @@ class ExpiredTokenTest {
         issuer = new LocalIssuer();
         tokens = OidcTokens.start(
                 new OidcSettings(issuer.uri(), LocalIssuer.AUDIENCE, Optional.empty(), "preferred_username", "groups"),
-                clock);
+                clock,
+                OutboundProxy.DIRECT);
         server = ApiServer.start(
                 new ApiServerSettings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), 1 << 20),

@@ -11,6 +11,7 @@ import io.usher.node.oidc.OidcSettings;
 import io.usher.node.oidc.OidcTokens;
 import io.usher.node.oidc.TokenException;
 import io.usher.node.oidc.TokenHolder;
+import io.usher.node.web.OutboundProxy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ class IssuerHabitsTest {
     private OidcTokens taken() throws Exception {
         OidcTokens started = OidcTokens.start(
                 new OidcSettings(issuer.uri(), LocalIssuer.AUDIENCE, Optional.empty(), "preferred_username", "groups"),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                OutboundProxy.DIRECT);
         tokens = Optional.of(started);
         String token = issuer.token("anybody");
         await().ignoreExceptions()

@@ -40,6 +40,7 @@ import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.pki.RevocationList;
 import io.usher.node.tls.TrustSource;
+import io.usher.node.web.OutboundProxy;
 import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -80,7 +81,7 @@ class TokenDoorTest {
         issuer = opened(new LocalIssuer());
         OidcSettings settings =
                 new OidcSettings(issuer.uri(), LocalIssuer.AUDIENCE, Optional.empty(), "preferred_username", "groups");
-        tokens = opened(OidcTokens.start(settings, Clock.systemUTC()));
+        tokens = opened(OidcTokens.start(settings, Clock.systemUTC(), OutboundProxy.DIRECT));
         await().until(() -> isKnown(issuer.token("anybody")));
     }
 
@@ -283,7 +284,8 @@ class TokenDoorTest {
                         Optional.of(new TrustSource.InFile(authorities)),
                         "preferred_username",
                         "groups"),
-                Clock.systemUTC()));
+                Clock.systemUTC(),
+                OutboundProxy.DIRECT));
         await().until(() -> isKnown(issuer.token("anybody")));
         listPools(plain(), issuer.token("alice", "staff"));
 

@@ -29,6 +29,7 @@ import io.usher.node.feed.FeedLimits;
 import io.usher.node.oidc.OidcSettings;
 import io.usher.node.oidc.OidcTokens;
 import io.usher.node.replication.LocalReplicatedBroker;
+import io.usher.node.web.OutboundProxy;
 import io.usher.proto.v1.GetCallerRequest;
 import io.usher.proto.v1.RoleServiceGrpc;
 import java.net.InetAddress;
@@ -53,7 +54,8 @@ class TokenFactorTest {
                 OidcTokens tokens = OidcTokens.start(
                         new OidcSettings(
                                 issuer.uri(), LocalIssuer.AUDIENCE, Optional.empty(), "preferred_username", "groups"),
-                        Clock.systemUTC());
+                        Clock.systemUTC(),
+                        OutboundProxy.DIRECT);
                 ApiServer server = ApiServer.start(
                         new ApiServerSettings(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), 1 << 20),

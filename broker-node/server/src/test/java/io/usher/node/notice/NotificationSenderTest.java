@@ -248,7 +248,7 @@ class NotificationSenderTest {
         return new SiteTarget(
                 new MailSection(),
                 section -> CompletableFuture.completedFuture(set),
-                (values, message) -> List.of(new Step("Send", receiver.tell(message))));
+                (values, message) -> List.of(new Step("Send", receiver.tell(message), "")));
     }
 
     private Optional<String> receive(Message message) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.usher.node.api.NotificationMessages.Message;
+import io.usher.node.web.OutboundProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,7 +95,8 @@ class ReceiverTest {
                 .contains(unusable
                         + ": line 2: expected a header, such as 'Authorization: Bearer X', found something else");
         assertThat(webhook().tell(MESSAGE)).contains(unusable + ": expected a URL, found nothing");
-        assertThat(new Webhook(directory.resolve("none")).tell(MESSAGE)).contains(unusable);
+        assertThat(new Webhook(directory.resolve("none"), OutboundProxy.DIRECT).tell(MESSAGE))
+                .contains(unusable);
         String unsafe = "the webhook is not on a loopback address, so https is required";
         assertThat(webhook("http://192.0.2.1/s3cret").tell(MESSAGE)).contains(unsafe);
         assertThat(webhook("HTTP://192.0.2.1/s3cret").tell(MESSAGE)).contains(unsafe);
@@ -146,6 +148,6 @@ class ReceiverTest {
     }
 
     private Webhook webhook(String... lines) throws IOException {
-        return new Webhook(Files.write(directory.resolve("webhook"), List.of(lines)));
+        return new Webhook(Files.write(directory.resolve("webhook"), List.of(lines)), OutboundProxy.DIRECT);
     }
 }

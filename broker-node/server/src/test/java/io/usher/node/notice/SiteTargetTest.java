@@ -13,6 +13,9 @@ import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.MailSection;
 import io.usher.node.siteconfig.section.MailSection.Encryption;
 import io.usher.node.siteconfig.section.WebhookSection;
+import io.usher.node.web.OutboundProxy;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
@@ -20,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -33,6 +37,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,8 +50,10 @@ class SiteTargetTest {
     private final List<String> posted = new CopyOnWriteArrayList<>();
     private final Map<String, ConfigValues> site = new HashMap<>();
     private final List<SiteTarget> targets = SiteTarget.all(
-            section -> CompletableFuture.completedFuture(site.getOrDefault(section.id(), ConfigValues.NONE)));
+            section -> CompletableFuture.completedFuture(site.getOrDefault(section.id(), ConfigValues.NONE)),
+            OutboundProxy.DIRECT);
     private volatile int status = 204;
+    private volatile String reply = "";
 
     @AfterEach
     void close() throws IOException {
@@ -131,11 +138,57 @@ class SiteTargetTest {
     void postsOnlyToATrustedWebhookAndNeverRepeatsItsUrl() throws Exception {
         ConfigValues values = webhook(smtp(Encryption.NONE));
 
-        assertThat(failures(SiteWebhook.send(values.with(WebhookSection.CA), MESSAGE)))
+        assertThat(failures(SiteWebhook.send(values.with(WebhookSection.CA), MESSAGE, OutboundProxy.DIRECT)))
                 .startsWith("Start TLS: ")
                 .doesNotContain("127.0.0.1", "s3cret");
-        assertThat(failures(SiteWebhook.send(values, MESSAGE))).isEmpty();
+        assertThat(failures(SiteWebhook.send(values, MESSAGE, OutboundProxy.DIRECT)))
+                .isEmpty();
         assertThat(posted).containsExactly("/s3cret Bearer t0ken {\"id\":7}");
+    }
+
+    /** The bodies follow the services' documentation. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            teams       | /attachments/0/content/body/0/inlines/0/text | "Büro" <users/all>  | attachments type
+            google-chat | /text                                        | "Büro" < users/all> | text
+            discord     | /content                                     | "Büro" <users/all>  | allowed_mentions content
+            """)
+    void writesWhatAChatServiceShows(String format, String pointer, String shown, String fields) throws Exception {
+        ConfigValues values = webhook(smtp(Encryption.NONE)).with(WebhookSection.FORMAT, format);
+
+        SiteWebhook.send(values, new Message("id", "\"Büro\" <users/all>", "{}"), OutboundProxy.DIRECT);
+
+        JsonObject body = new JsonObject(posted.get(0).substring(posted.get(0).indexOf('{')));
+        assertThat(body.fieldNames()).containsExactlyInAnyOrder(fields.split(" "));
+        assertThat(JsonPointer.from(pointer).queryJson(body)).isEqualTo(shown);
+    }
+
+    @Test
+    void aTestSaysAcceptedOrShowsTheReasonWithoutTheSecrets() throws Exception {
+        ConfigValues values = webhook(smtp(Encryption.NONE));
+        status = 202;
+        assertThat(SiteWebhook.send(values, MESSAGE, OutboundProxy.DIRECT)
+                        .get(1)
+                        .detail())
+                .startsWith("accepted with status 202");
+
+        status = 400;
+        reply = "{\"message\":\n \"Unknown name \\\"id\\\" at /s3cret for t0ken\"}";
+        Step refused = SiteWebhook.send(values, MESSAGE, OutboundProxy.DIRECT).get(1);
+
+        assertThat(refused.problem()).contains("status 400; check webhook.format");
+        assertThat(refused.detail()).contains("Unknown name").doesNotContain("s3cret", "t0ken", "\n");
+        assertThat(WebhookBodies.neededAt(URI.create("https://a.b.environment.api.powerplatform.com:443/x")))
+                .contains(WebhookSection.Format.TEAMS);
+    }
+
+    @Test
+    void showsTheStatusWithWhichMicrosoft365RefusesPasswords() throws Exception {
+        ConfigValues values = mail(smtp(Encryption.STARTTLS), Encryption.STARTTLS);
+
+        assertThat(failures(send(values.with(MailSection.USER, SmtpServer.WITHOUT_PASSWORDS), MESSAGE)))
+                .contains("status 535 5.7.139", "use a relay")
+                .doesNotContain(SmtpServer.PASSWORD);
     }
 
     @Test
@@ -223,7 +276,10 @@ class SiteTargetTest {
                     exchange.getRequestURI().getPath(),
                     exchange.getRequestHeaders().getFirst("Authorization"),
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
-            exchange.sendResponseHeaders(status, -1);
+            exchange.sendResponseHeaders(status, reply.isEmpty() ? -1 : 0);
+            if (!reply.isEmpty()) {
+                exchange.getResponseBody().write(reply.getBytes(StandardCharsets.UTF_8));
+            }
             exchange.close();
         });
         server.start();

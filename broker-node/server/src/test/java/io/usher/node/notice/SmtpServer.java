@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class SmtpServer implements Closeable {
 
     static final String USER = "usher";
+    /** An account that is refused as by Microsoft 365. */
+    static final String WITHOUT_PASSWORDS = "modern";
+
     static final String PASSWORD = "s3cret pässword";
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
@@ -111,7 +114,14 @@ final class SmtpServer implements Closeable {
                 case "AUTH" -> {
                     String given = new String(Base64.getDecoder().decode(words.get(2)), StandardCharsets.UTF_8);
                     maySend = given.endsWith("\0" + USER + "\0" + PASSWORD);
-                    reply(socket, maySend ? "235 welcome" : "535 wrong: " + given);
+                    reply(
+                            socket,
+                            maySend
+                                    ? "235 welcome"
+                                    : (given.contains(WITHOUT_PASSWORDS)
+                                                    ? "535 5.7.139 basic authentication is disabled: "
+                                                    : "535 wrong: ")
+                                            + given);
                 }
                 case "MAIL" -> reply(socket, maySend ? "250 ok" : "530 authentication required");
                 case "RCPT" -> reply(socket, line.contains("<gone") ? "550 no such user" : "250 ok");

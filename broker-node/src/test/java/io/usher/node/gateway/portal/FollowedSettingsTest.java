@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.unboundid.ldap.listener.InMemoryDirectoryServer;
+import io.usher.core.command.UpdateSignIn;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.GatewayConfiguration;
@@ -87,6 +89,7 @@ class FollowedSettingsTest {
         assertThat(post("sign-in", VERA).body()).contains("directory_failed");
         site.broker.elapse(Duration.ofMinutes(6));
         assertThat(post("visitor", JsonObject.of()).body()).contains("vera");
+        assertThat(tab.reason).isNotDone();
 
         site.broker.usher("site config set --skip-test --unset sign-in.directory sign-in.host-accounts=false");
 
@@ -98,7 +101,6 @@ class FollowedSettingsTest {
                 .replaceFirst(".*#sign-in=", "")
                 .strip();
         assertThat(post("sign-in-link", JsonObject.of("token", link)).body()).contains("\"staff\":true");
-        assertThat(tab.reason).isNotDone();
     }
 
     @Test
@@ -111,6 +113,36 @@ class FollowedSettingsTest {
 
         await().atMost(MemorySite.LIMIT)
                 .until(() -> post("tiles", JsonObject.of()).statusCode() == 401);
+    }
+
+    /** The new server knows nobody, so it would end the sign-in if it were asked. */
+    @Test
+    void aPasswordGoesToNoServerThatWasAddedAfterTheSignIn() throws Exception {
+        site.broker.usher("site config set --skip-test --unset sign-in.directory.account"
+                + " --unset sign-in.directory.password sign-in.directory.bind-as=uid={user},dc=example");
+        start(site.broker.address(), "");
+        cookie = PortalFixture.cookie(post("sign-in", VERA), "usher");
+        InMemoryDirectoryServer added = MemoryDirectory.start(site.tls.context);
+        try {
+            site.broker.usher("site config set --skip-test sign-in.directory.servers=ldaps://127.0.0.1:"
+                    + added.getListenPort() + "," + site.directoryUrl());
+            await().atMost(MemorySite.LIMIT).until(() -> post("sign-in", VERA).statusCode() == 401);
+
+            site.broker.elapse(Duration.ofMinutes(6));
+            await().atMost(MemorySite.LIMIT).untilAsserted(() -> {
+                assertThat(post("tiles", JsonObject.of()).statusCode()).isEqualTo(200);
+                assertThat(site.broker.written())
+                        .anyMatch(command ->
+                                command instanceof UpdateSignIn update && update.step() == UpdateSignIn.Step.CONFIRM);
+            });
+
+            site.removeAccount("vera");
+            site.broker.elapse(Duration.ofMinutes(6));
+            await().atMost(MemorySite.LIMIT)
+                    .until(() -> post("tiles", JsonObject.of()).statusCode() == 401);
+        } finally {
+            added.shutDown(true);
+        }
     }
 
     @Test

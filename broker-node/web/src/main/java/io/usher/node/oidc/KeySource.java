@@ -6,6 +6,7 @@ import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundHttp;
 import io.usher.node.wire.HostNames;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
@@ -13,6 +14,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /** Asks an issuer for its discovery document, its keys and more, with bounds on time and size. Blocks; thread-safe. */
@@ -32,17 +34,25 @@ final class KeySource {
      * @param time time limit of a whole answer
      * @throws IOException if the issuer's CA file cannot be read
      */
-    KeySource(OidcSettings settings, Duration time) throws IOException {
+    KeySource(OidcSettings settings, Duration time, ProxySelector proxy) throws IOException {
         this.settings = settings;
         this.time = time;
         Optional<SSLContext> tls = settings.authorities().isPresent()
                 ? Optional.of(TrustSource.context(settings.authorities()))
                 : Optional.empty();
-        http = new OutboundHttp(tls, time, MAX_BYTES);
+        http = new OutboundHttp(tls, time, MAX_BYTES, proxy);
     }
 
     /** What the issuer answers at an address. */
     record Answer(URI uri, int status, String body) {
+        /** Whether it is an OAuth error with this code. */
+        boolean hasError(String code) {
+            return status != 200
+                    && Pattern.compile("\"error\"\\s*:\\s*\"" + code + "\"")
+                            .matcher(body)
+                            .find();
+        }
+
         /** Returns the body of an answer with status 200. */
         String successful() throws IOException {
             if (status != 200) {
@@ -113,6 +123,8 @@ final class KeySource {
             response = http.send(head, body);
         } catch (HttpTimeoutException e) {
             throw new IOException(uri + " did not respond within " + time.toMillis() + " ms", e);
+        } catch (OutboundHttp.ProxyException e) {
+            throw new IOException(uri + " cannot be reached: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IOException(uri + " cannot be reached: " + e, e);
         }

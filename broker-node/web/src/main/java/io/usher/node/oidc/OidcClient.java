@@ -7,12 +7,15 @@ import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.usher.node.tls.TrustSource;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +36,11 @@ public final class OidcClient {
     private static final int MAX_QUOTED = 300;
 
     private final OidcClientSettings settings;
+    private final ProxySelector proxy;
     private final KeySource provider;
     private final UserClaims userClaims;
     private final ProviderEndpoints endpoints;
+    private volatile boolean lacksRefreshTokens;
 
     /**
      * A sign-in that has begun.
@@ -99,11 +104,21 @@ public final class OidcClient {
      *
      * @throws IOException when a file of the settings cannot be used
      */
-    public OidcClient(OidcClientSettings settings) throws IOException {
+    public OidcClient(OidcClientSettings settings, ProxySelector proxy) throws IOException {
         this.settings = settings;
-        this.provider = new KeySource(settings.tokens(), KeySource.TIME);
+        this.proxy = proxy;
+        this.provider = new KeySource(settings.tokens(), KeySource.TIME, proxy);
         this.userClaims = new UserClaims(settings, provider);
         this.endpoints = new ProviderEndpoints(settings, provider);
+    }
+
+    public OidcClientSettings settings() {
+        return settings;
+    }
+
+    /** Returns a client of the same provider that trusts other CAs; with none, those of the JDK. */
+    public OidcClient trusting(Optional<TrustSource> authorities) throws IOException {
+        return new OidcClient(settings.trusting(authorities), proxy);
     }
 
     /** Identifies the provider and this client. Entra ID and AD FS give each client other subjects. */
@@ -122,6 +137,20 @@ public final class OidcClient {
                 ? Optional.of(
                         "the provider rejects the client " + settings.clientId() + ", whose secret may have expired")
                 : Optional.empty();
+    }
+
+    /** Returns what leaves the site less protected, each with its remedy. */
+    public List<String> weaknesses() {
+        List<String> found = new ArrayList<>();
+        if (lacksRefreshTokens) {
+            found.add("the identity provider issues no refresh token, so a disabled account stays signed in; allow"
+                    + " refresh tokens there, and add offline_access to sign-in.oidc.scopes");
+        }
+        if (settings.isGoogle() && settings.hostedDomains().isEmpty()) {
+            found.add("private Google accounts with an address in your domain can sign in; run"
+                    + " 'usher site config set sign-in.oidc.hosted-domains=DOMAIN'");
+        }
+        return found;
     }
 
     /**
@@ -148,6 +177,7 @@ public final class OidcClient {
         query.put("nonce", pending.nonce());
         query.put("code_challenge", Base64URL.encode(challenge).toString());
         query.put("code_challenge_method", "S256");
+        query.putAll(settings.extraParameters());
         return new Start(
                 with(asking(() -> endpoints.required("authorization_endpoint")), query),
                 String.join(".", pending.state(), pending.nonce(), pending.verifier()));
@@ -180,6 +210,10 @@ public final class OidcClient {
             if (!settings.allows(holder.user())) {
                 throw refused("the user's domain is not in sign-in.oidc.domains; add it there if it is yours");
             }
+            if (!settings.allowsHostedDomain(claims.getClaim("hd"))) {
+                throw refused("the account does not belong to an organization in sign-in.oidc.hosted-domains");
+            }
+            lacksRefreshTokens = refreshToken(tokens).isEmpty();
             return new SignedIn(
                     holder.user(),
                     userClaims.windowsAccount(all),
@@ -202,9 +236,8 @@ public final class OidcClient {
             TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(endpoints.discovery()));
             KeySource.Answer answer =
                     endpoints.post(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
-            if (answer.status() == 400
-                    && "invalid_grant"
-                            .equals(JSONObjectUtils.parse(answer.body()).get("error"))) {
+            // Auth0 answers 403, and AD FS 401.
+            if (answer.status() / 100 == 4 && answer.hasError("invalid_grant")) {
                 return Optional.empty();
             }
             Map<String, Object> tokens = JSONObjectUtils.parse(answer.successful());
@@ -245,7 +278,7 @@ public final class OidcClient {
         form.put("redirect_uri", redirect.toString());
         form.put("code_verifier", begun.verifier());
         KeySource.Answer answer = endpoints.post(form);
-        if (answer.status() == 400 || answer.status() == 401) {
+        if (answer.status() == 400 || answer.status() == 401 || answer.hasError("invalid_grant")) {
             throw refused(
                     "the provider rejected the code or this client: " + error(JSONObjectUtils.parse(answer.body())));
         }

@@ -1,9 +1,12 @@
 package io.usher.node.oidc;
 
 import io.usher.node.files.SecretSource;
+import io.usher.node.tls.TrustSource;
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of an OpenID Connect provider.
@@ -12,6 +15,7 @@ import java.util.Optional;
  * @param secret of a confidential client; empty for a public one
  * @param scopes what the client asks for beside {@code openid}
  * @param domains domains allowed in user names; a name without a domain is always accepted
+ * @param hostedDomains values allowed in the claim {@code hd}; empty if that is not checked
  * @param usesUserInfo whether the UserInfo endpoint is asked for what an ID token lacks
  * @param windowsClaim holds the user's Windows account; empty if the user claim does
  */
@@ -20,12 +24,14 @@ public record OidcClientSettings(
         Optional<SecretSource> secret,
         List<String> scopes,
         List<String> domains,
+        List<String> hostedDomains,
         boolean usesUserInfo,
         Optional<String> windowsClaim) {
 
     public OidcClientSettings {
         scopes = List.copyOf(scopes);
         domains = List.copyOf(domains);
+        hostedDomains = List.copyOf(hostedDomains);
     }
 
     /** Whether a name has no domain, or just one of the listed ones, before a backslash or behind an at sign. */
@@ -35,6 +41,27 @@ public record OidcClientSettings(
             return parts.length == 1;
         }
         return domains.stream().anyMatch(parts[name.contains("\\") ? 0 : 1]::equalsIgnoreCase);
+    }
+
+    /** Whether the claim {@code hd}, which Google sends only for the accounts of an organization, is allowed. */
+    boolean allowsHostedDomain(@Nullable Object claim) {
+        return hostedDomains.isEmpty()
+                || (claim instanceof String domain && hostedDomains.stream().anyMatch(domain::equalsIgnoreCase));
+    }
+
+    boolean isGoogle() {
+        return "accounts.google.com".equals(tokens.issuer().getHost());
+    }
+
+    /** Google refuses the scope offline_access, and issues a refresh token only after its consent page. */
+    Map<String, String> extraParameters() {
+        return isGoogle() ? Map.of("access_type", "offline", "prompt", "consent") : Map.of();
+    }
+
+    OidcClientSettings trusting(Optional<TrustSource> authorities) {
+        OidcSettings changed = new OidcSettings(
+                tokens.issuer(), tokens.audience(), authorities, tokens.userClaim(), tokens.groupsClaim());
+        return new OidcClientSettings(changed, secret, scopes, domains, hostedDomains, usesUserInfo, windowsClaim);
     }
 
     public String clientId() {

@@ -2,6 +2,7 @@ package io.usher.node.oidc;
 
 import com.nimbusds.jose.jwk.JWKSet;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.Executors;
@@ -50,9 +51,9 @@ public final class OidcTokens implements AutoCloseable {
      *
      * @throws IOException if the issuer's CA file cannot be read, or its address is not safe
      */
-    public static OidcTokens start(OidcSettings settings, Clock clock) throws IOException {
+    public static OidcTokens start(OidcSettings settings, Clock clock, ProxySelector proxy) throws IOException {
         KeySource.requireSafe(settings.issuer());
-        OidcTokens tokens = new OidcTokens(settings, new KeySource(settings, KeySource.TIME), clock);
+        OidcTokens tokens = new OidcTokens(settings, new KeySource(settings, KeySource.TIME, proxy), clock);
         tokens.isUnderWay.set(true);
         // Exceptions of the task are logged there.
         var unused = tokens.thread.scheduleWithFixedDelay(tokens::fetch, 0, REFRESH_SECONDS, TimeUnit.SECONDS);

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Finds a provider's endpoints by discovery, and authenticates the client at the token endpoint. Blocks; thread-safe.
@@ -22,8 +21,6 @@ import java.util.regex.Pattern;
 final class ProviderEndpoints {
     /** Anybody can begin a sign-in, and must not cause a request to the provider each time. */
     private static final Duration DISCOVERY_KEPT = Duration.ofMinutes(5);
-
-    private static final Pattern INVALID_CLIENT = Pattern.compile("\"error\"\\s*:\\s*\"invalid_client\"");
 
     private final OidcClientSettings settings;
     private final KeySource provider;
@@ -60,8 +57,7 @@ final class ProviderEndpoints {
             }
         }
         KeySource.Answer answer = provider.post(request.build(), encoded(form));
-        isClientRejected =
-                answer.status() != 200 && INVALID_CLIENT.matcher(answer.body()).find();
+        isClientRejected = answer.hasError("invalid_client");
         return answer;
     }
 

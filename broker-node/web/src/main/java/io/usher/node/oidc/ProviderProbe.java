@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.usher.node.siteconfig.ProbeSteps;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.text.ParseException;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Tests as much of a provider as is possible without a user. Blocks. */
-public record ProviderProbe(OidcClientSettings settings, URI redirect, ProbeSteps steps) {
+public record ProviderProbe(OidcClientSettings settings, ProxySelector proxy, URI redirect, ProbeSteps steps) {
     private static final Set<String> CLIENT_ERRORS = Set.of("invalid_client", "unauthorized_client");
 
     /** Runs the test. */
@@ -32,12 +33,12 @@ public record ProviderProbe(OidcClientSettings settings, URI redirect, ProbeStep
 
     private void checkProvider() throws IOException, InterruptedException, ParseException {
         URI issuer = settings.tokens().issuer();
-        KeySource provider = new KeySource(settings.tokens(), KeySource.TIME);
+        KeySource provider = new KeySource(settings.tokens(), KeySource.TIME, proxy);
         steps.begin(
                 "Read the discovery document",
                 OidcSettings.issuerProblem(issuer)
                         .map(problem -> "sign-in.oidc.issuer " + problem)
-                        .orElse("check sign-in.oidc.issuer, the firewall and, for a private CA, sign-in.oidc.ca"));
+                        .orElse("check sign-in.oidc.issuer, the firewall, http-proxy and sign-in.oidc.ca"));
         Map<String, Object> document = provider.uncheckedDocument();
         steps.pass("found");
         steps.begin("Compare the issuer", "set sign-in.oidc.issuer to exactly that");
@@ -54,7 +55,8 @@ public record ProviderProbe(OidcClientSettings settings, URI redirect, ProbeStep
     /** Redeems a code that does not exist. Most providers authenticate the client before they look at the code. */
     private void checkClient() throws IOException, InterruptedException, ParseException {
         steps.begin("Authenticate the client", "check sign-in.oidc.client-id and sign-in.oidc.client-secret");
-        ProviderEndpoints endpoints = new ProviderEndpoints(settings, new KeySource(settings.tokens(), KeySource.TIME));
+        ProviderEndpoints endpoints =
+                new ProviderEndpoints(settings, new KeySource(settings.tokens(), KeySource.TIME, proxy));
         endpoints.required("authorization_endpoint");
         KeySource.Answer answer = endpoints.post(Map.of(
                 "grant_type", "authorization_code",

@@ -2,6 +2,7 @@ package io.usher.node.oidc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.usher.node.web.OutboundProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,7 +24,7 @@ class KeySourceTest {
             OidcSettings settings = new OidcSettings(uri, "usher", Optional.empty(), "sub", "groups");
             CompletableFuture<Socket> connection = CompletableFuture.supplyAsync(() -> beginToAnswer(issuer));
 
-            assertThatThrownBy(() -> new KeySource(settings, Duration.ofSeconds(1)).fetch())
+            assertThatThrownBy(() -> new KeySource(settings, Duration.ofSeconds(1), OutboundProxy.DIRECT).fetch())
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("did not respond within 1000 ms");
 

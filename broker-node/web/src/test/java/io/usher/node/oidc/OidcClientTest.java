@@ -10,6 +10,7 @@ import io.usher.node.oidc.OidcClient.SignedIn;
 import io.usher.node.oidc.OidcClient.Start;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.tls.TrustSource;
+import io.usher.node.web.OutboundProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway signs people in at a provider. */
 class OidcClientTest {
@@ -42,6 +45,7 @@ class OidcClientTest {
     private TestProvider provider;
     private OidcClient gateway;
     private HttpClient browser;
+    private List<String> hostedDomains = List.of();
 
     @BeforeEach
     void start() throws Exception {
@@ -66,7 +70,9 @@ class OidcClientTest {
             throws IOException {
         Optional<SecretSource> secret = Optional.of(new SecretSource.InFile(provider.secretFile()));
         return new OidcClient(
-                new OidcClientSettings(tokens, secret, List.of("profile"), domains, usesUserInfo, windowsClaim));
+                new OidcClientSettings(
+                        tokens, secret, List.of("profile"), domains, hostedDomains, usesUserInfo, windowsClaim),
+                OutboundProxy.DIRECT);
     }
 
     private static OidcSettings tokens(TestProvider issuer, String clientId, String userClaim) {
@@ -212,6 +218,48 @@ class OidcClientTest {
         String next = gateway.refresh(fresh.refreshToken()).orElseThrow().refreshToken();
         provider.remove("vera");
         assertThat(gateway.refresh(next)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403})
+    void aRefusedGrantEndsTheSignInWithAnyClientError(int status) throws Exception {
+        provider.refuseRefreshesWith(status);
+
+        assertThat(gateway.refresh("revoked")).isEmpty();
+    }
+
+    @Test
+    void warnsOfAProviderThatIssuesNoRefreshToken() throws Exception {
+        signIn();
+        assertThat(gateway.weaknesses()).isEmpty();
+
+        provider.issueNoRefreshTokens();
+        signIn();
+
+        assertThat(gateway.weaknesses()).singleElement().asString().contains("offline_access");
+    }
+
+    @Test
+    void aPrivateAccountWithTheCompanysAddressIsRefused() throws Exception {
+        hostedDomains = List.of("corp.example");
+        gateway = anotherGateway();
+
+        assertRefused("hosted-domains", token -> token);
+        assertRefused("hosted-domains", token -> token.claim("hd", "other.example"));
+        provider.changeIdTokens(token -> token.claim("hd", "Corp.example"));
+        assertThat(signIn().name()).isEqualTo("vera");
+    }
+
+    /** Asks the provider nothing. */
+    @Test
+    void googleIsAskedForARefreshTokenInItsOwnWayAndNeedsHostedDomains() throws Exception {
+        OidcSettings google = new OidcSettings(
+                URI.create("https://accounts.google.com"), CLIENT, Optional.empty(), "email", "groups");
+        OidcClient client = client(google, List.of("corp.example"), true, Optional.empty());
+
+        assertThat(client.settings().extraParameters()).containsEntry("access_type", "offline");
+        assertThat(gateway.settings().extraParameters()).isEmpty();
+        assertThat(client.weaknesses()).singleElement().asString().contains("hosted-domains=DOMAIN");
     }
 
     @Test

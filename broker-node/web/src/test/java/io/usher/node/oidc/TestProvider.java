@@ -73,6 +73,8 @@ public final class TestProvider implements AutoCloseable {
     private volatile UnaryOperator<JWTClaimsSet.Builder> idTokens = UnaryOperator.identity();
     private volatile boolean refusesUserInfo;
     private volatile boolean signsWithSecret;
+    private volatile int refusalStatus = 400;
+    private volatile boolean issuesRefreshTokens = true;
 
     private record Account(String name, String password, List<String> groups) {
         JWTClaimsSet.Builder claims() {
@@ -89,14 +91,14 @@ public final class TestProvider implements AutoCloseable {
         void serve(HttpExchange exchange) throws IOException;
     }
 
-    private TestProvider(String host, TestCertificate certificate) throws IOException {
+    private TestProvider(String host, String name, TestCertificate certificate) throws IOException {
         this.certificate = certificate;
         Files.writeString(secretFile(), SECRET + "\n");
         server = HttpsServer.create(new InetSocketAddress(host, 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
         // Browsers open connections that they do not use yet.
         server.setExecutor(threads);
-        issuer = URI.create("https://" + host + ":" + server.getAddress().getPort());
+        issuer = URI.create("https://" + name + ":" + server.getAddress().getPort());
         Map<String, Page> pages = Map.of(
                 "/.well-known/openid-configuration", this::describe,
                 "/keys", exchange -> json(exchange, 200, new JWKSet(published).toJSONObject()),
@@ -115,7 +117,12 @@ public final class TestProvider implements AutoCloseable {
      * @param folder gets the files that {@link #yaml} names
      */
     public static TestProvider start(String host, Path folder) throws IOException, GeneralSecurityException {
-        return new TestProvider(host, TestCertificate.of(host, folder));
+        return new TestProvider(host, host, TestCertificate.of(host, folder));
+    }
+
+    /** The same on loopback, under a name that only a proxy resolves. */
+    public static TestProvider named(String name, Path folder) throws IOException, GeneralSecurityException {
+        return new TestProvider("127.0.0.1", name, TestCertificate.of(name, folder));
     }
 
     /** Adds a person. */
@@ -171,6 +178,14 @@ public final class TestProvider implements AutoCloseable {
     /** As AD FS does for the access tokens of most clients. */
     void refuseUserInfo() {
         refusesUserInfo = true;
+    }
+
+    void refuseRefreshesWith(int status) {
+        refusalStatus = status;
+    }
+
+    void issueNoRefreshTokens() {
+        issuesRefreshTokens = false;
     }
 
     void signWithSecret() {
@@ -252,7 +267,7 @@ public final class TestProvider implements AutoCloseable {
         Optional<Account> account =
                 Optional.ofNullable(refreshTokens.remove(token)).map(accounts::get);
         if (account.isEmpty()) {
-            json(exchange, 400, Map.of("error", "invalid_grant"));
+            json(exchange, refusalStatus, Map.of("error", "invalid_grant"));
         } else {
             issue(exchange, new Grant(account.get(), Map.of()));
         }
@@ -271,7 +286,7 @@ public final class TestProvider implements AutoCloseable {
                         "Bearer",
                         "access_token",
                         access,
-                        "refresh_token",
+                        issuesRefreshTokens ? "refresh_token" : "ignored",
                         refresh,
                         "id_token",
                         idToken(grant)));

@@ -36,6 +36,16 @@ public final class OidcSection implements ConfigSection {
                     List.of(),
                     "Domains allowed in user names from the provider. Other domains are refused; otherwise",
                     "a guest vera@partner.example would get the desktop and roles of the user vera."));
+    public static final ConfigKey<List<String>> HOSTED_DOMAINS = ConfigKey.of(
+                    "Google Workspace domains",
+                    Option.implied(
+                            "sign-in.oidc.hosted-domains",
+                            DOMAINS.option().type(),
+                            List.of(),
+                            "If set, the claim hd must be one of these. Set it for Google, where a private account",
+                            "can have an address in your domain."))
+            .advanced();
+
     public static final ConfigKey<String> CA = ConfigKey.certificates(
                     "CA certificates",
                     "sign-in.oidc.ca",
@@ -118,6 +128,7 @@ public final class OidcSection implements ConfigSection {
                 CLIENT_ID,
                 CLIENT_SECRET,
                 DOMAINS,
+                HOSTED_DOMAINS,
                 CA,
                 SCOPES,
                 USER_CLAIM,

@@ -30,6 +30,9 @@ public final class SiteSections {
         all.add(new NotificationsSection());
         all.add(new MonitoringSection());
 
+        // The network
+        all.add(new HttpProxySection());
+
         // Backups
         all.add(BackupSection.SECTION);
 

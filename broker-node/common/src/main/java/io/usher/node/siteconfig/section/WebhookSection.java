@@ -38,6 +38,24 @@ public final class WebhookSection implements ConfigSection {
             .secret(URL, CA)
             .advanced();
 
+    public static final ConfigKey<Format> FORMAT = ConfigKey.of(
+                    "Format",
+                    Option.withDefault(
+                            "webhook.format",
+                            OptionTypes.choice("FORMAT", Format.class),
+                            Format.USHER,
+                            "The body of the request: usher, teams, google-chat or discord. Slack and Mattermost",
+                            "understand usher."))
+            .choices("usher", "teams", "google-chat", "discord");
+
+    /** The JSON that the receiver expects. */
+    public enum Format {
+        USHER,
+        TEAMS,
+        GOOGLE_CHAT,
+        DISCORD
+    }
+
     @Override
     public String id() {
         return "webhook";
@@ -60,7 +78,7 @@ public final class WebhookSection implements ConfigSection {
 
     @Override
     public List<ConfigKey<?>> keys() {
-        return List.of(URL, HEADERS, CA);
+        return List.of(URL, FORMAT, HEADERS, CA);
     }
 
     @Override

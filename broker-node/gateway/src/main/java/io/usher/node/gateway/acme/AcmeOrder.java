@@ -7,6 +7,7 @@ import io.usher.node.pki.OwnKeys;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -35,7 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Orders a certificate for a new key (RFC 8555). Each gateway has an account of its own. */
-record AcmeOrder(AcmeSettings settings, Path accountKey, SiteChallenges challenges) implements CertificateIssuer {
+record AcmeOrder(AcmeSettings settings, Path accountKey, SiteChallenges challenges, ProxySelector proxy)
+        implements CertificateIssuer {
 
     private static final Logger LOG = LoggerFactory.getLogger(AcmeOrder.class);
 
@@ -120,6 +122,7 @@ record AcmeOrder(AcmeSettings settings, Path accountKey, SiteChallenges challeng
 
     private HttpClient httpClient() throws IOException, GeneralSecurityException {
         HttpClient.Builder http = HttpClient.newBuilder()
+                .proxy(proxy)
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NORMAL);
         if (settings.authorities().isPresent()) {

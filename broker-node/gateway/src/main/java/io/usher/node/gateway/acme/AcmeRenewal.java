@@ -9,6 +9,7 @@ import io.usher.node.gateway.acme.CertificateIssuer.RenewalWindow;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.ProxySelector;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -76,8 +77,8 @@ final class AcmeRenewal implements AutoCloseable {
     }
 
     /** Starts in the background. The portal's port must be open already. */
-    static AcmeRenewal start(AcmeState state, SiteChallenges challenges, Duration delay) {
-        AcmeOrder order = new AcmeOrder(state.settings(), state.files().acmeAccountKey(), challenges);
+    static AcmeRenewal start(AcmeState state, SiteChallenges challenges, ProxySelector proxy, Duration delay) {
+        AcmeOrder order = new AcmeOrder(state.settings(), state.files().acmeAccountKey(), challenges, proxy);
         AcmeRenewal renewal = new AcmeRenewal(state, order, InstantSource.system());
         var unused = renewal.timer.scheduleWithFixedDelay(
                 renewal::tick, delay.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);

@@ -7,6 +7,7 @@ import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.tls.PortalFiles;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,18 +26,21 @@ public final class TrustedCertificates implements AutoCloseable {
 
     private final PortalFiles files;
     private final SiteChallenges challenges;
+    private final ProxySelector proxy;
     private final boolean hasOwnAcme;
     private Optional<AcmeState> acme;
     private Optional<AcmeRenewal> renewal;
     private Optional<ConfigValues> applied = Optional.empty();
 
     /** Starts ordering if the gateway has ACME settings of its own. The portal's port must be open already. */
-    public TrustedCertificates(PortalFiles files, Optional<AcmeState> own, SiteChallenges challenges) {
+    public TrustedCertificates(
+            PortalFiles files, Optional<AcmeState> own, SiteChallenges challenges, ProxySelector proxy) {
+        this.proxy = proxy;
         this.files = files;
         this.challenges = challenges;
         hasOwnAcme = own.isPresent();
         acme = own;
-        renewal = own.map(state -> AcmeRenewal.start(state, challenges, Duration.ZERO));
+        renewal = own.map(state -> AcmeRenewal.start(state, challenges, proxy, Duration.ZERO));
     }
 
     /** Follows the site's section. May be repeated after a failure. */
@@ -73,7 +77,7 @@ public final class TrustedCertificates implements AutoCloseable {
         if (applied.isPresent() || acme.isEmpty()) {
             Files.deleteIfExists(files.acmeFailure());
         }
-        renewal = acme.map(state -> AcmeRenewal.start(state, challenges, FIRST_ORDER_DELAY));
+        renewal = acme.map(state -> AcmeRenewal.start(state, challenges, proxy, FIRST_ORDER_DELAY));
     }
 
     /** Whether the gateway has ACME settings or an installed certificate, which take precedence over the site's. */

@@ -6,6 +6,7 @@ import io.usher.node.config.Address;
 import io.usher.node.gateway.config.ExporterConfig;
 import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundHttp;
+import io.usher.node.web.OutboundProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -44,7 +45,7 @@ final class ExporterClient implements AutoCloseable {
     ExporterClient(ExporterConfig config, Duration timeout) throws IOException {
         this.config = config;
         SSLContext tls = TrustSource.context(Optional.of(config.ca()));
-        this.http = new OutboundHttp(Optional.of(tls), timeout, MAX_MEBIBYTES << 20);
+        this.http = new OutboundHttp(Optional.of(tls), timeout, MAX_MEBIBYTES << 20, OutboundProxy.DIRECT);
     }
 
     boolean covers(PoolId pool) {

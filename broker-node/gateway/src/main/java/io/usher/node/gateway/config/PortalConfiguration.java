@@ -215,6 +215,7 @@ final class PortalConfiguration {
                         settings.find(PortalOptions.CLIENT_SECRET).map(SecretSource.InFile::new),
                         settings.get(PortalOptions.SCOPES),
                         settings.get(PortalOptions.DOMAINS),
+                        settings.get(PortalOptions.HOSTED_DOMAINS),
                         settings.get(PortalOptions.USER_INFO),
                         settings.find(PortalOptions.WINDOWS_CLAIM)));
     }

@@ -133,6 +133,7 @@ final class PortalOptions {
     static final Option<String> USER_CLAIM = OidcSection.USER_CLAIM.option();
     static final Option<String> WINDOWS_CLAIM = OidcSection.WINDOWS_CLAIM.option();
     static final Option<List<String>> DOMAINS = OidcSection.DOMAINS.option();
+    static final Option<List<String>> HOSTED_DOMAINS = OidcSection.HOSTED_DOMAINS.option();
     static final Option<String> GROUPS_CLAIM = OidcSection.GROUPS_CLAIM.option();
     static final Option<Boolean> USER_INFO = OidcSection.USER_INFO.option();
 
@@ -171,6 +172,7 @@ final class PortalOptions {
             USER_CLAIM,
             WINDOWS_CLAIM,
             DOMAINS,
+            HOSTED_DOMAINS,
             GROUPS_CLAIM,
             USER_INFO,
             WINDOWS_DOMAIN,

@@ -107,6 +107,10 @@ public final class Directory implements AutoCloseable {
         }
     }
 
+    public DirectorySettings settings() {
+        return settings;
+    }
+
     /** Whether {@link #checkAgain} works without the user's password. */
     public boolean hasSearchAccount() {
         return settings.access() instanceof DirectorySettings.SearchAccount;

@@ -4,7 +4,9 @@ import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SignInStatus;
+import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectoryException;
+import io.usher.node.gateway.site.Recipients;
 import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
@@ -16,6 +18,7 @@ import io.usher.proto.v1.SignInServiceGrpc;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -40,39 +43,18 @@ final class AccountChecks {
     /** How long a request waits for the result. The check goes on without it. */
     private static final int WAIT_SECONDS = 5;
 
-    private static final String SECRET = "secret";
-    private static final String PROVIDER = "provider";
-
     private final Vertx vertx;
     private final SiteClient brokers;
     private final Supplier<SignInMethods> methods;
     private final AtomicInteger running = new AtomicInteger();
 
     /** An account that is still good, and the secret for its next check. */
-    private record Standing(List<String> groups, String secret, String provider) {}
+    private record Standing(List<String> groups, CheckCredential credential) {}
 
     AccountChecks(Vertx vertx, SiteClient brokers, Supplier<SignInMethods> methods) {
         this.vertx = vertx;
         this.brokers = brokers;
         this.methods = methods;
-    }
-
-    /**
-     * Returns the credential that the site keeps for the next check; empty if there can be none.
-     *
-     * @param secret the refresh token, or the name as it was typed; empty for none
-     * @param provider the issuer of the refresh token; empty for none
-     */
-    static String credential(Seal seal, String secret, String provider) {
-        JsonObject kept = JsonObject.of(SECRET, secret, PROVIDER, provider);
-        String sealed = secret.isEmpty() ? "" : seal.close(Seal.Purpose.CREDENTIAL, kept);
-        if (sealed.length() > SignInStatus.MAX_CREDENTIAL) {
-            LOG.warn(
-                    "a refresh token of {} characters is too long to keep; the account is not checked again",
-                    secret.length());
-            return "";
-        }
-        return sealed;
     }
 
     /**
@@ -134,7 +116,7 @@ final class AccountChecks {
     /** Returns the visitor with the present groups; empty if the sign-in has ended. An outage ends none. */
     private Future<Optional<Visitor>> check(Visitor visitor, String credential) {
         running.incrementAndGet();
-        return vertx.executeBlocking(() -> ask(visitor, visitor.open(Seal.Purpose.CREDENTIAL, credential)), false)
+        return vertx.executeBlocking(() -> ask(visitor, CheckCredential.open(visitor, credential)), false)
                 .andThen(asked -> running.decrementAndGet())
                 .compose(standing -> standing.isPresent() ? confirm(visitor, standing.get()) : end(visitor))
                 .onFailure(cause -> LOG.warn(
@@ -143,30 +125,53 @@ final class AccountChecks {
                 .otherwise(Optional.of(visitor));
     }
 
-    private Optional<Standing> ask(Visitor visitor, JsonObject kept) throws DirectoryException, TokenException {
-        String secret = kept.getString(SECRET);
-        if (visitor.signIn().getMethod() == SignIn.Method.METHOD_DIRECTORY) {
-            return methods.get()
-                    .directory()
-                    .orElseThrow()
-                    .checkAgain(secret, visitor.secrets().password())
-                    .filter(person -> isSame(person.name(), visitor))
-                    .map(person -> new Standing(person.groups(), secret, ""));
+    private Optional<Standing> ask(Visitor visitor, CheckCredential credential)
+            throws DirectoryException, TokenException, IOException {
+        return visitor.signIn().getMethod() == SignIn.Method.METHOD_DIRECTORY
+                ? askDirectory(visitor, credential, methods.get())
+                : askProvider(visitor, credential, methods.get());
+    }
+
+    private static Optional<Standing> askDirectory(Visitor visitor, CheckCredential credential, SignInMethods present)
+            throws DirectoryException, IOException {
+        Optional<Directory> directory =
+                present.directory().filter(Directory::hasSearchAccount).isPresent()
+                        ? present.directory()
+                        : present.directoryFor(visitor.secrets().recipients());
+        if (directory.isEmpty()) {
+            return unchecked(visitor, credential);
         }
-        OidcClient client = methods.get().provider().orElseThrow();
-        String issuer = kept.getString(PROVIDER, client.provider());
-        if (!issuer.equals(client.provider())) {
-            // The site has changed its provider. The new one must not get this token, and would end the sign-in.
-            return Optional.of(new Standing(visitor.signIn().getGroupsList(), secret, issuer));
+        return directory
+                .get()
+                .checkAgain(credential.secret(), visitor.secrets().password())
+                .filter(person -> isSame(person.name(), visitor))
+                .map(person -> new Standing(person.groups(), credential));
+    }
+
+    private static Optional<Standing> askProvider(Visitor visitor, CheckCredential credential, SignInMethods present)
+            throws TokenException, IOException {
+        Optional<OidcClient> trusted = credential.recipients().isPresent()
+                ? present.providerFor(credential.recipients().get())
+                : present.provider();
+        Optional<OidcClient> client = trusted.filter(found ->
+                credential.provider().isEmpty() || credential.provider().equals(found.provider()));
+        if (client.isEmpty()) {
+            return unchecked(visitor, credential);
         }
-        return client.refresh(secret)
+        return client.get()
+                .refresh(credential.secret())
                 .filter(fresh -> fresh.name().map(name -> isSame(name, visitor)).orElse(true))
                 .map(fresh -> new Standing(
                         fresh.name().isPresent()
                                 ? fresh.groups()
                                 : visitor.signIn().getGroupsList(),
-                        fresh.refreshToken(),
-                        issuer));
+                        credential.withSecret(fresh.refreshToken())));
+    }
+
+    /** Other portals may have other servers, so the sign-in stays. It is the site that ends those of a removed one. */
+    private static Optional<Standing> unchecked(Visitor visitor, CheckCredential credential) {
+        LOG.info("cannot check user='{}' again: the sign-in servers or their CAs have changed", visitor.user());
+        return Optional.of(new Standing(visitor.signIn().getGroupsList(), credential));
     }
 
     private static boolean isSame(String name, Visitor visitor) {
@@ -177,7 +182,7 @@ final class AccountChecks {
         ConfirmSignInRequest request = ConfirmSignInRequest.newBuilder()
                 .setToken(visitor.token())
                 .addAllGroups(standing.groups())
-                .setCredential(credential(visitor.seal(), standing.secret(), standing.provider()))
+                .setCredential(standing.credential().close(visitor.seal()))
                 .build();
         return after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))
                 .map(answer -> Optional.of(new Visitor(visitor.token(), answer.getSignIn(), visitor.secrets())))
@@ -190,5 +195,52 @@ final class AccountChecks {
                 DeleteSignInRequest.newBuilder().setToken(visitor.token()).build();
         return after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
                 .map(Optional.empty());
+    }
+
+    /**
+     * What the next check of an account needs. The site keeps it, sealed with the sign-in's token.
+     *
+     * @param secret the refresh token, or the name as it was typed; empty if there can be no check
+     * @param provider the issuer and client of the refresh token; empty for none
+     * @param recipients who may get the refresh token; empty for none, and if a portal of an earlier release stored it
+     */
+    record CheckCredential(String secret, String provider, Optional<Recipients> recipients) {
+
+        static final CheckCredential NONE = ofName("");
+
+        static CheckCredential ofName(String typed) {
+            return new CheckCredential(typed, "", Optional.empty());
+        }
+
+        static CheckCredential open(Visitor visitor, String sealed) {
+            JsonObject json = visitor.open(Seal.Purpose.CREDENTIAL, sealed);
+            return new CheckCredential(
+                    json.getString("secret"),
+                    json.getString("provider", ""),
+                    Optional.ofNullable(json.getString("to")).map(Recipients::new));
+        }
+
+        CheckCredential withSecret(String next) {
+            return new CheckCredential(next, provider, recipients);
+        }
+
+        /** Returns the text for the site; empty if there can be no check. */
+        String close(Seal seal) {
+            JsonObject json = JsonObject.of("secret", secret, "provider", provider);
+            recipients.ifPresent(known -> json.put("to", known.text()));
+            String sealed = secret.isEmpty() ? "" : seal.close(Seal.Purpose.CREDENTIAL, json);
+            if (sealed.length() > SignInStatus.MAX_CREDENTIAL) {
+                LOG.warn(
+                        "a refresh token of {} characters is too long to keep; the account is not checked again",
+                        secret.length());
+                return "";
+            }
+            return sealed;
+        }
+
+        @Override
+        public String toString() {
+            return "CheckCredential";
+        }
     }
 }

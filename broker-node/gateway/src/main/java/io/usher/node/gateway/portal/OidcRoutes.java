@@ -1,10 +1,12 @@
 package io.usher.node.gateway.portal;
 
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.AccountChecks.CheckCredential;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.site.PortalSettings;
+import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -42,19 +44,19 @@ final class OidcRoutes {
     }
 
     /** A failure redirects to the sign-in page, which shows it in the user's language. */
-    private void lead(RoutingContext context, BiFunction<Exchange, OidcClient, Future<String>> step) {
+    private void lead(RoutingContext context, BiFunction<Exchange, SignInMethods, Future<String>> step) {
         Exchange exchange = new Exchange(context);
         exchange.after(settings.awaitMethods())
                 // A page that was opened before the provider was removed returns to the present methods.
-                .compose(methods -> methods.provider()
-                        .map(client -> step.apply(exchange, client))
-                        .orElseGet(() -> Future.succeededFuture("/")))
+                .compose(methods ->
+                        methods.provider().isPresent() ? step.apply(exchange, methods) : Future.succeededFuture("/"))
                 .otherwise(
                         cause -> "/?problem=" + replies.refusal(exchange, cause).reason())
                 .onSuccess(context::redirect);
     }
 
-    private Future<String> start(Exchange exchange, OidcClient client) {
+    private Future<String> start(Exchange exchange, SignInMethods methods) {
+        OidcClient client = methods.provider().orElseThrow();
         return ask(exchange, () -> client.begin(URI.create(exchange.origin() + CALLBACK)))
                 .map(start -> {
                     PendingSignIns.add(exchange, start.pending());
@@ -62,7 +64,8 @@ final class OidcRoutes {
                 });
     }
 
-    private Future<String> finish(Exchange exchange, OidcClient client) {
+    private Future<String> finish(Exchange exchange, SignInMethods methods) {
+        OidcClient client = methods.provider().orElseThrow();
         Map<String, String> query = new TreeMap<>();
         exchange.context().queryParams().forEach(query::put);
         Optional<String> pending = PendingSignIns.take(exchange, query.getOrDefault("state", ""));
@@ -76,20 +79,24 @@ final class OidcRoutes {
                 .executeBlocking(
                         () -> client.finish(URI.create(exchange.origin() + CALLBACK), pending.get(), query), false)
                 .recover(cause -> report(exchange, cause).compose(reported -> failed(exchange, cause)))
-                .compose(person -> signIn(exchange, client, person))
+                .compose(person -> signIn(exchange, methods, person))
                 .map("/");
     }
 
-    private Future<Visitor> signIn(Exchange exchange, OidcClient client, OidcClient.SignedIn person) {
+    private Future<Visitor> signIn(Exchange exchange, SignInMethods methods, OidcClient.SignedIn person) {
+        String provider = methods.provider().orElseThrow().provider();
         CreateSignInRequest.Builder request = CreateSignInRequest.newBuilder()
                 .setSignIn(SignIn.newBuilder()
                         .setUser(person.name())
                         .addAllGroups(person.groups())
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT))
-                .setProvider(client.provider())
+                .setFollowsSiteConfig(methods.areOfSite())
+                .setProvider(provider)
                 .setSubject(person.subject());
         SignInSecrets secrets = SignInSecrets.ofProvider(person.idToken(), person.windowsAccount());
-        return cookies.create(exchange, request, secrets, person.refreshToken(), person.factorClaims())
+        CheckCredential forChecks =
+                new CheckCredential(person.refreshToken(), provider, Optional.of(methods.ofRefreshToken()));
+        return cookies.create(exchange, request, secrets, forChecks, person.factorClaims())
                 .recover(cause -> CallFailures.reason(cause).equals("account_mismatch")
                         ? attempts.failedAtProvider(exchange, Outcome.OUTCOME_PROVIDER_REFUSED)
                                 .compose(reported -> Future.failedFuture(cause))

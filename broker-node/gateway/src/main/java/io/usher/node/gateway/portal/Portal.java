@@ -28,6 +28,7 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.ProxySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -194,6 +195,11 @@ public final class Portal implements AutoCloseable {
     /** Returns how users can sign in at present. */
     public SignInMethods methods() {
         return settings.methods();
+    }
+
+    /** Returns the proxy for requests that leave the site. */
+    public ProxySelector proxy() {
+        return settings.proxy();
     }
 
     /**

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.gateway.portal.AccountChecks.CheckCredential;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.rdp.ClientAddresses;
@@ -89,13 +90,12 @@ final class SignInCookies {
      * Signs in a person whom the portal has authenticated.
      *
      * @param partial a request with the person, and the account at the provider if there is one
-     * @param forChecks see {@link AccountChecks#credential}
      */
     Future<Visitor> create(
             Exchange exchange,
             CreateSignInRequest.Builder partial,
             SignInSecrets secrets,
-            String forChecks,
+            CheckCredential forChecks,
             List<String> providerClaims) {
         SignIn.Builder person = partial.getSignIn().toBuilder();
         String token = SignInToken.create();
@@ -106,7 +106,7 @@ final class SignInCookies {
                         .setClientAddress(ClientAddresses.text(exchange.client())))
                 .setToken(token)
                 .setBrowserSecret(browser)
-                .setCredential(AccountChecks.credential(new Seal(token, salt), forChecks, partial.getProvider()))
+                .setCredential(forChecks.close(new Seal(token, salt)))
                 .build();
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getCreateSignInMethod(), request))
                 .map(answer -> keep(exchange, new Visitor(token, answer.getSignIn(), secrets)))

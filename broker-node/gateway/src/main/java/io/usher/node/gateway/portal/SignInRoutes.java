@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import io.usher.node.gateway.portal.AccountChecks.CheckCredential;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
@@ -55,7 +56,7 @@ final class SignInRoutes {
     /** Links and users who are signed in do not wait for this, so that they work whatever the site sets. */
     private Future<SignInMethods> requireMethods(Exchange exchange) {
         return exchange.after(settings.awaitMethods()).map(methods -> {
-            if (methods.equals(SignInMethods.NONE)) {
+            if (methods.isEmpty()) {
                 throw new PortalException(503, "unavailable", "no sign-in method works; see 'usher cluster status'");
             }
             return methods;
@@ -89,27 +90,29 @@ final class SignInRoutes {
 
     private Future<JsonObject> signIn(Exchange exchange) {
         return requireMethods(exchange)
-                .compose(known -> expiredSignIn(exchange))
-                .compose(expired -> {
+                .compose(methods -> expiredSignIn(exchange, methods).compose(expired -> {
                     // The second factor was shown for the name in the cookie, so it allows no change under another one.
                     Credentials typed = expired.map(Visitor::secrets)
                             .map(kept -> Credentials.of(exchange, kept.expiredUser(), kept.password()))
                             .orElseGet(() -> Credentials.of(exchange));
                     return attempts.begin(exchange, typed.user())
-                            .compose(attempt -> check(exchange, attempt, typed, expired));
-                })
+                            .compose(attempt -> check(exchange, attempt, typed, expired, methods));
+                }))
                 .map(visitor -> describe(Optional.of(visitor)));
     }
 
     /**
      * Finds the sign-in that a new password continues. After the page for the second factor, the request has no name.
      */
-    private Future<Optional<Visitor>> expiredSignIn(Exchange exchange) {
+    private Future<Optional<Visitor>> expiredSignIn(Exchange exchange, SignInMethods methods) {
         if (exchange.optionalText("newPassword").orElse("").isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
         Optional<String> user = exchange.optionalText("user").map(String::strip);
         return cookies.findExpired(exchange)
+                // The password in the cookie must not reach a server that was added since.
+                .map(found ->
+                        found.filter(expired -> expired.secrets().recipients().equals(methods.ofPassword())))
                 .map(found -> user.isPresent()
                         ? found.filter(
                                 expired -> expired.secrets().expiredUser().equals(user.get()))
@@ -117,41 +120,66 @@ final class SignInRoutes {
     }
 
     private Future<Visitor> check(
-            Exchange exchange, Attempts.Attempt attempt, Credentials typed, Optional<Visitor> expired) {
+            Exchange exchange,
+            Attempts.Attempt attempt,
+            Credentials typed,
+            Optional<Visitor> expired,
+            SignInMethods methods) {
         boolean lacksFactor = attempt.isFactorFirst() && expired.isEmpty();
         Credentials allowed = lacksFactor ? typed.withoutNewPassword() : typed;
         return passwords
-                .check(exchange, allowed, settings.methods())
+                .check(exchange, allowed, methods)
                 .compose(verdict -> attempts.checked(exchange, attempt, verdict))
                 .compose(verdict -> lacksFactor && verdict.changeableBy().isPresent()
-                        ? requireFactor(exchange, allowed, verdict).map(verdict)
+                        ? requireFactor(exchange, allowed, verdict, methods).map(verdict)
                         : Future.succeededFuture(verdict))
                 .compose(verdict -> counted(exchange, verdict))
-                .compose(person -> create(exchange, person, allowed, expired));
+                .compose(person -> create(exchange, person, allowed, expired, methods));
     }
 
     /** Fails with the request for a second factor, unless the person is exempt. Sets the cookie in both cases. */
-    private Future<Visitor> requireFactor(Exchange exchange, Credentials typed, PasswordVerdict verdict) {
-        CreateSignInRequest.Builder request = CreateSignInRequest.newBuilder()
+    private Future<Visitor> requireFactor(
+            Exchange exchange, Credentials typed, PasswordVerdict verdict, SignInMethods methods) {
+        CreateSignInRequest.Builder request = request(methods)
                 .setSignIn(SignIn.newBuilder()
                         .setUser(verdict.account())
                         .setMethod(verdict.changeableBy().orElseThrow()))
                 .setPasswordExpired(true);
-        return cookies.create(exchange, request, SignInSecrets.ofExpired(typed), "", List.of());
+        return cookies.create(
+                exchange,
+                request,
+                SignInSecrets.ofExpired(typed, methods.ofPassword()),
+                CheckCredential.NONE,
+                List.of());
     }
 
     private Future<Visitor> create(
-            Exchange exchange, SignIn.Builder person, Credentials typed, Optional<Visitor> expired) {
+            Exchange exchange,
+            SignIn.Builder person,
+            Credentials typed,
+            Optional<Visitor> expired,
+            SignInMethods methods) {
         boolean isChanged = !typed.newPassword().isEmpty();
         return cookies.create(
                 exchange,
-                CreateSignInRequest.newBuilder()
+                request(methods)
                         .setSignIn(person)
                         .setPasswordChanged(isChanged)
                         .setExpiredToken(expired.map(Visitor::token).orElse("")),
-                SignInSecrets.ofPassword(isChanged ? typed.newPassword() : typed.password()),
-                person.getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : "",
+                SignInSecrets.ofPassword(isChanged ? typed.newPassword() : typed.password(), methods.ofPassword()),
+                CheckCredential.ofName(person.getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : ""),
                 List.of());
+    }
+
+    private static CreateSignInRequest.Builder request(SignInMethods methods) {
+        CreateSignInRequest.Builder request =
+                CreateSignInRequest.newBuilder().setFollowsSiteConfig(methods.areOfSite());
+        methods.directory()
+                .ifPresent(directory -> directory
+                        .settings()
+                        .servers()
+                        .forEach(server -> request.addDirectoryServers(server.toString())));
+        return request;
     }
 
     private Future<SignIn.Builder> counted(Exchange exchange, PasswordVerdict verdict) {

@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import com.google.common.base.Utf8;
+import io.usher.node.gateway.site.Recipients;
 import io.vertx.core.json.JsonObject;
 
 /**
@@ -10,9 +11,12 @@ import io.vertx.core.json.JsonObject;
  * @param idToken for signing out at the OpenID Connect provider; empty for none
  * @param expiredUser the name that was typed with the password, if that has expired; otherwise empty
  * @param windowsAccount from the provider; empty if it is the user's name
+ * @param recipients the directory servers that may get the password again
  */
-record SignInSecrets(String password, String idToken, String expiredUser, String windowsAccount) {
-    static final SignInSecrets NONE = new SignInSecrets("", "", "", "");
+record SignInSecrets(
+        String password, String idToken, String expiredUser, String windowsAccount, Recipients recipients) {
+    private static final Recipients NO_SERVER = new Recipients("");
+    static final SignInSecrets NONE = new SignInSecrets("", "", "", "", NO_SERVER);
 
     /**
      * By default nginx fails a response whose headers exceed 4,096 bytes in total. Without its ID token a provider asks
@@ -20,17 +24,22 @@ record SignInSecrets(String password, String idToken, String expiredUser, String
      */
     private static final int LONGEST_ID_TOKEN = 1_900;
 
+    /** For a password that only hosts get. */
     static SignInSecrets ofPassword(String password) {
-        return new SignInSecrets(password, "", "", "");
+        return ofPassword(password, NO_SERVER);
     }
 
-    static SignInSecrets ofExpired(Credentials typed) {
-        return new SignInSecrets(typed.password(), "", typed.user(), "");
+    static SignInSecrets ofPassword(String password, Recipients recipients) {
+        return new SignInSecrets(password, "", "", "", recipients);
+    }
+
+    static SignInSecrets ofExpired(Credentials typed, Recipients recipients) {
+        return new SignInSecrets(typed.password(), "", typed.user(), "", recipients);
     }
 
     static SignInSecrets ofProvider(String idToken, String windowsAccount) {
         boolean fits = idToken.length() + Utf8.encodedLength(windowsAccount) <= LONGEST_ID_TOKEN;
-        return new SignInSecrets("", fits ? idToken : "", "", windowsAccount);
+        return new SignInSecrets("", fits ? idToken : "", "", windowsAccount, NO_SERVER);
     }
 
     static SignInSecrets of(JsonObject json) {
@@ -38,7 +47,8 @@ record SignInSecrets(String password, String idToken, String expiredUser, String
                 json.getString("password"),
                 json.getString("idToken"),
                 json.getString("expiredUser", ""),
-                json.getString("windows", ""));
+                json.getString("windows", ""),
+                new Recipients(json.getString("to", "")));
     }
 
     /** Padded, so that the length of the cookie does not reveal the length of the password. */
@@ -47,6 +57,9 @@ record SignInSecrets(String password, String idToken, String expiredUser, String
                 "password", password, "idToken", idToken, "padding", " ".repeat(Math.floorMod(-password.length(), 64)));
         if (!windowsAccount.isEmpty()) {
             json.put("windows", windowsAccount);
+        }
+        if (!recipients.equals(NO_SERVER)) {
+            json.put("to", recipients.text());
         }
         return expiredUser.isEmpty() ? json : json.put("expiredUser", expiredUser);
     }

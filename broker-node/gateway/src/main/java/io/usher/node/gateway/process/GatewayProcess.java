@@ -196,8 +196,8 @@ public final class GatewayProcess implements AutoCloseable {
                                 settings.proxies()::contains))));
         Optional<PortalFiles> files = settings.tls().flatMap(PortalConfig.Tls::trustedFiles);
         files.ifPresent(found -> new CertificateMetrics(found).register(registry));
-        trusted = files.map(found ->
-                new TrustedCertificates(found, settings.tls().flatMap(PortalConfig.Tls::acmeState), challenges));
+        trusted = files.map(found -> new TrustedCertificates(
+                found, settings.tls().flatMap(PortalConfig.Tls::acmeState), challenges, opened.proxy()));
         trusted.ifPresentOrElse(
                 found -> site.follow(new PortalSection(), found::apply), () -> site.overridden(new PortalSection()));
         LOG.info("the portal is at {}://{}/", settings.tls().isPresent() ? "https" : "http", settings.listen());

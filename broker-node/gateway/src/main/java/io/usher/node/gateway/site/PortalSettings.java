@@ -12,9 +12,12 @@ import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.HostAccountsSection;
+import io.usher.node.siteconfig.section.HttpProxySection;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.siteconfig.section.WindowsSection;
+import io.usher.node.web.OutboundProxy;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** The sign-in methods and the Windows domain of a portal, from its file or else from the site. Thread-safe. */
+/** The sign-in methods, Windows domain and proxy of a portal, from its file or else from the site. Thread-safe. */
 public final class PortalSettings implements AutoCloseable {
     /** Where a provider sends browsers back to. */
     public static final String OIDC_CALLBACK = "/oidc/callback";
@@ -34,8 +37,10 @@ public final class PortalSettings implements AutoCloseable {
 
     private final PortalConfig config;
     private final SiteFollower site;
+    private final OutboundProxy proxy;
     private volatile SignInMethods methods = SignInMethods.NONE;
     private volatile WindowsDomain windows;
+    private volatile ConfigValues proxyValues = ConfigValues.NONE;
 
     // Published together, so that a switch from one method to another never passes through host accounts.
     private Optional<Directory> directory = Optional.empty();
@@ -51,6 +56,8 @@ public final class PortalSettings implements AutoCloseable {
         this.config = config;
         this.site = site;
         this.windows = config.windows();
+        this.proxy = new OutboundProxy(() -> site.firstRead().thenApply(read -> proxyValues));
+        site.follow(new HttpProxySection(), values -> proxyValues = values);
         if (config.setsSignIn()) {
             useFile();
         } else {
@@ -73,9 +80,9 @@ public final class PortalSettings implements AutoCloseable {
             directory = Optional.of(new Directory(config.directory().get()));
         }
         if (config.oidc().isPresent()) {
-            provider = Optional.of(new OidcClient(config.oidc().get()));
+            provider = Optional.of(new OidcClient(config.oidc().get(), proxy));
         }
-        methods = new SignInMethods(config.hostAccounts(), directory, provider);
+        methods = new SignInMethods(config.hostAccounts(), directory, provider, false);
     }
 
     private void followSignIn() {
@@ -86,12 +93,13 @@ public final class PortalSettings implements AutoCloseable {
         site.follow(
                 PROVIDER,
                 this::setProvider,
-                (values, user, steps) -> new ProviderProbe(SiteValues.provider(values), redirect(), steps).run());
+                (values, user, steps) ->
+                        new ProviderProbe(SiteValues.provider(values), proxy, redirect(), steps).run());
         site.follow(HOST_ACCOUNTS, values -> hostAccounts = values.find(HostAccountsSection.ENABLED));
         site.afterRead(() -> {
             // A section that is set but unusable must not send the directory's passwords to the hosts.
             boolean isDefault = Stream.of(DIRECTORY, PROVIDER, HOST_ACCOUNTS).noneMatch(site::isSet);
-            methods = new SignInMethods(hostAccounts.orElse(isDefault), directory, provider);
+            methods = new SignInMethods(hostAccounts.orElse(isDefault), directory, provider, true);
         });
     }
 
@@ -101,7 +109,8 @@ public final class PortalSettings implements AutoCloseable {
     }
 
     private void setProvider(ConfigValues values) throws IOException {
-        provider = values.isEmpty() ? Optional.empty() : Optional.of(new OidcClient(SiteValues.provider(values)));
+        provider =
+                values.isEmpty() ? Optional.empty() : Optional.of(new OidcClient(SiteValues.provider(values), proxy));
     }
 
     private URI redirect() {
@@ -116,6 +125,11 @@ public final class PortalSettings implements AutoCloseable {
 
     private boolean setsDomain() {
         return !config.windows().equals(WindowsDomain.NONE);
+    }
+
+    /** Returns the proxy for requests that leave the site. */
+    public ProxySelector proxy() {
+        return proxy;
     }
 
     /** Returns the present methods; none until they are known. */

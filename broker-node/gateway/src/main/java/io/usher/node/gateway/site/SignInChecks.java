@@ -70,7 +70,9 @@ public final class SignInChecks implements AutoCloseable {
         if (conditions.stream().anyMatch(one -> one.type() == ConditionType.DIRECTORY_ACCOUNT_REJECTED)) {
             return AFTER_REJECTION;
         }
-        return conditions.isEmpty() ? INTERVAL : AFTER_FAILURE;
+        return conditions.stream().allMatch(one -> one.type() == ConditionType.SECURITY_SETTINGS)
+                ? INTERVAL
+                : AFTER_FAILURE;
     }
 
     private static List<Condition> check(SignInMethods methods) {
@@ -80,6 +82,8 @@ public final class SignInChecks implements AutoCloseable {
                 .flatMap(OidcClient::problem)
                 .map(cause -> Condition.text(cause.replace("; ", ", "), "run 'usher site config test sign-in.oidc'"))
                 .ifPresent(text -> found.add(ConditionType.IDENTITY_PROVIDER_UNAVAILABLE.of(text)));
+        methods.provider()
+                .ifPresent(client -> found.addAll(ConditionType.SECURITY_SETTINGS.ofEach(client.weaknesses())));
         return List.copyOf(found);
     }
 

@@ -41,6 +41,7 @@ final class SiteValues {
                 secret(values, OidcSection.CLIENT_SECRET),
                 values.get(OidcSection.SCOPES),
                 values.get(OidcSection.DOMAINS),
+                values.get(OidcSection.HOSTED_DOMAINS),
                 values.get(OidcSection.USER_INFO),
                 values.find(OidcSection.WINDOWS_CLAIM));
     }

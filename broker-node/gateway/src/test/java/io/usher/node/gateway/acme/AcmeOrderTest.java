@@ -12,6 +12,7 @@ import io.usher.node.pki.Credentials;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.Purpose;
 import io.usher.node.tls.ServerCertificate;
+import io.usher.node.web.OutboundProxy;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -56,8 +57,11 @@ class AcmeOrderTest {
                 Optional.empty(),
                 Optional.empty());
         try (SiteClient brokers = SiteClient.to(address).build()) {
-            AcmeOrder order =
-                    new AcmeOrder(settings, folder.resolve("account.key"), new SiteChallenges(brokers, List.of()));
+            AcmeOrder order = new AcmeOrder(
+                    settings,
+                    folder.resolve("account.key"),
+                    new SiteChallenges(brokers, List.of()),
+                    OutboundProxy.DIRECT);
 
             assertThat(order.renewalWindow(current).map(window -> window.start() + " " + window.end()))
                     .isEqualTo(hasAri ? Optional.of(START + " " + END) : Optional.empty());

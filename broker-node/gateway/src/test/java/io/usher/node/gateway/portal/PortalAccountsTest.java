@@ -12,6 +12,7 @@ import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
+import io.usher.node.gateway.portal.AccountChecks.CheckCredential;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -217,7 +219,9 @@ class PortalAccountsTest {
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT)
                         .build());
         portal.site.areChecksDue.set(true);
-        String foreign = AccountChecks.credential(seal, "unknown to this provider", "https://previous.example usher");
+        String foreign = new CheckCredential(
+                        "unknown to this provider", "https://previous.example usher", Optional.empty())
+                .close(seal);
         portal.site.credentials.put(token, foreign);
         assertThat(tiles(cookie)).as("after a change of the provider").isEqualTo(200);
         await().atMost(TIMEOUT).until(() -> !foreign.equals(portal.site.credentials.get(token)));

@@ -32,7 +32,7 @@ class SignInChecksTest {
                 TestDirectory server = TestDirectory.start("127.0.0.1", folder)) {
             Directory directory =
                     new Directory(server.settings(URI.create("ldaps://127.0.0.1:1"), server.address("ldaps")));
-            methods = new SignInMethods(false, Optional.of(directory), Optional.empty());
+            methods = new SignInMethods(false, Optional.of(directory), Optional.empty(), false);
             assertThat(after(Duration.ZERO)).containsExactly(ConditionType.DIRECTORY_SERVER_DOWN);
 
             Files.writeString(server.passwordFile(), "outdated");

@@ -10,6 +10,7 @@ import io.usher.node.oidc.ProviderProbe;
 import io.usher.node.oidc.TestProvider;
 import io.usher.node.siteconfig.ProbeSteps;
 import io.usher.node.siteconfig.ProbeSteps.Step;
+import io.usher.node.web.OutboundProxy;
 import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -72,7 +73,8 @@ class SignInProbesTest {
 
     private ProbeSteps.Result probe(String yaml) throws Exception {
         ProbeSteps steps = new ProbeSteps();
-        new ProviderProbe(GatewayFile.portal(yaml, folder).oidc().orElseThrow(), REDIRECT, steps).run();
+        new ProviderProbe(GatewayFile.portal(yaml, folder).oidc().orElseThrow(), OutboundProxy.DIRECT, REDIRECT, steps)
+                .run();
         return steps.result();
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports and tests the sections of the site's configuration that brokers use themselves. Thread-safe. */
@@ -37,15 +38,16 @@ public final class BrokerSections {
      * One step of a test.
      *
      * @param problem the cause and what to do, without secrets; empty if the step succeeded
+     * @param detail only for the administrator who runs a test, since it may quote a server; empty for none
      */
-    public record Step(String title, Optional<String> problem) {
+    public record Step(String title, Optional<String> problem, String detail) {
 
         public static Step passed(String title) {
-            return new Step(title, Optional.empty());
+            return new Step(title, Optional.empty(), "");
         }
 
         public static Step failed(String title, String problem) {
-            return new Step(title, Optional.of(problem));
+            return new Step(title, Optional.of(problem), "");
         }
     }
 
@@ -131,7 +133,9 @@ public final class BrokerSections {
             result.addStepsBuilder()
                     .setTitle(step.title())
                     .setFailed(step.problem().isPresent())
-                    .setDetail(step.problem().orElse(""));
+                    .setDetail(Stream.concat(step.problem().stream(), Stream.of(step.detail()))
+                            .filter(text -> !text.isEmpty())
+                            .collect(Collectors.joining("; ")));
         }
         return List.of(result.build());
     }
