@@ -6,6 +6,7 @@ import { pause } from "./api.js";
 import { required } from "./elements.js";
 import { isUsingClipboard } from "./files.js";
 import { dismiss, notify } from "./notice.js";
+import { press, translator } from "./remote-keyboard.js";
 import { text } from "./texts.js";
 import { inOrder, restoreClipboard } from "./typing.js";
 
@@ -14,7 +15,6 @@ import { inOrder, restoreClipboard } from "./typing.js";
  * @property {boolean} followsClipboard
  * @property {() => boolean} hasFocus
  * @property {() => void} focusScreen
- * @property {(codes: string[]) => void} press
  * @property {(text: string) => Promise<void>} setClipboard
  * @property {any} client
  */
@@ -57,7 +57,8 @@ export function keepDesktopClipboard() {
 
 /** @param {KeyboardEvent} event */
 function isPaste({ ctrlKey, metaKey, shiftKey, altKey, key }) {
-  return !altKey && (key === "Insert" ? shiftKey && !ctrlKey : key.toLowerCase() === "v" && (ctrlKey || metaKey));
+  const hasControl = ctrlKey || metaKey && translator.settings.hasMacKeys;
+  return !altKey && (key === "Insert" ? shiftKey && !ctrlKey : key.toLowerCase() === "v" && hasControl);
 }
 
 /**
@@ -81,7 +82,7 @@ function pasteNext(screen, { code, shiftKey, ctrlKey, metaKey }) {
       sent = pasted;
       await screen.setClipboard(pasted);
     }
-    screen.press([...ctrlKey || metaKey ? ["ControlLeft"] : [], ...shiftKey ? ["ShiftLeft"] : [], code]);
+    press([...ctrlKey || metaKey ? ["ControlLeft"] : [], ...shiftKey ? ["ShiftLeft"] : [], code]);
   });
 }
 

@@ -155,6 +155,7 @@ async function connect(seat, logon, watch, idle) {
   const { launch, blocked = [] } = seat;
   const isReturn = Boolean(opening.session);
   const used = settings();
+  const layout = byId("keyboard").value;
   let picture;
   const connection = new AbortController();
   const isShown = () => picture !== undefined && !connection.signal.aborted;
@@ -179,7 +180,7 @@ async function connect(seat, logon, watch, idle) {
   const onConnected = (host) => {
     makeOpaque();
     transferFiles(host, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
-    typeOver(host.text, blocked, host.ended);
+    typeOver(host.text, { blocked, layout }, host.ended);
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);
     watch.start(host, () => onDesktop(host));

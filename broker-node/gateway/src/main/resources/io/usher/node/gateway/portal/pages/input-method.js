@@ -2,25 +2,24 @@
 import { element } from "./dom.js";
 import { required } from "./elements.js";
 import { focusInsteadOfCanvas } from "./ironrdp/text-field.js";
+import { MODE_KEYS, isModifier } from "./key-translator.js";
+import { translator } from "./remote-keyboard.js";
 import { text } from "./texts.js";
-import {
-  correctModifiers, isModifier, keepKeyInOrder, releaseModifiers, restoreClipboard, tapKey, typeText
-} from "./typing.js";
+import { restoreClipboard, typeKey, typeText } from "./typing.js";
 
 /** The keyCode of a key that an input method has taken. It is the only sign on the first key of a composition. */
 const PROCESSED = 229;
-/** These switch the input method, and would otherwise type what the host's layout has in their place. */
-const MODE_KEYS = ["Hankaku", "Zenkaku", "ZenkakuHankaku", "KanjiMode", "HangulMode", "HanjaMode"];
 /** What a dead key shows while it waits for its letter. */
 const ACCENT = /^[`^~'"¨´¸°\u02c6-\u02dd]$/;
 
-// Linux and macOS compose accents too, but the host does that itself: it gets a dead key and the next one as keys.
+// Linux composes accents too, but the host does that itself: it gets a dead key and the next one as keys.
 let followsDeadKey = false;
 let isAccent = false;
-/** The key that has begun a composition. Chromium on Linux reveals only afterwards that it is a dead key. */
-let firstKey = "";
-/** It also reports no modifier keys during a composition. */
-let mayHaveMissedModifiers = false;
+/**
+ * The key that has begun a composition. Chromium on Linux reveals only afterwards that it is a dead key.
+ * @type {KeyboardEvent | undefined}
+ */
+let firstKey;
 
 export function setUpInputMethod() {
   const field = /** @type {HTMLTextAreaElement} */ (element("textarea", {
@@ -31,13 +30,12 @@ export function setUpInputMethod() {
   }));
   focusInsteadOfCanvas(field);
   setUpSwitch(field);
-  field.addEventListener("keydown", (event) => field.readOnly ? keepKeyInOrder(event) : onKeyDown(event));
+  field.addEventListener("keydown", (event) => field.readOnly || onKeyDown(event));
   field.addEventListener("keyup", onKeyUp);
-  field.addEventListener("blur", releaseModifiers);
   field.addEventListener("paste", (event) => event.preventDefault());
   field.addEventListener("compositionupdate", ({ data }) => {
     if (firstKey && ACCENT.test(data)) {
-      sendDeadKey();
+      sendDeadKey(firstKey);
     }
     field.part.toggle("composing", !isAccent);
   });
@@ -66,52 +64,46 @@ function setUpSwitch(field) {
   });
 }
 
-/** @param {KeyboardEvent} event */
+/** @param {KeyboardEvent} event goes on to the host, unless it is for this computer's input method */
 function onKeyDown(event) {
-  const isModeKey = MODE_KEYS.includes(event.key);
-  if (isModifier(event.code) && !isModeKey) {
-    keepKeyInOrder(event);
+  if (isModifier(event)) {
     return;
   }
   const isProcessed = event.isComposing || event.keyCode === PROCESSED;
-  mayHaveMissedModifiers ||= isProcessed;
-  checkModifiers(event);
-  const isDeadKey = event.key === "Dead" && (followsDeadKey || !event.isComposing);
+  // The dead keys of a Mac are not where the host has its own.
+  const hostHasDeadKeys = !translator.settings.hasMacKeys;
+  const isDeadKey = hostHasDeadKeys && event.key === "Dead" && (followsDeadKey || !event.isComposing);
   isAccent = isDeadKey || followsDeadKey;
   followsDeadKey = isDeadKey;
-  firstKey = isProcessed && !event.isComposing && !isAccent ? event.code : "";
-  if (!isProcessed && !isModeKey) {
-    mayHaveMissedModifiers &&= event.shiftKey || event.ctrlKey || event.getModifierState("AltGraph");
-    keepKeyInOrder(event);
-    return;
-  }
-  event.stopPropagation();
-  if (isAccent) {
-    tapKey(event.code);
+  firstKey = hostHasDeadKeys && isProcessed && !event.isComposing && !isAccent ? event : undefined;
+  // A mode key would type what the host's layout has in its place.
+  if (isProcessed || MODE_KEYS.includes(event.key) || event.key === "Dead" && !hostHasDeadKeys) {
+    event.stopPropagation();
+    if (isAccent) {
+      tap(event);
+    }
   }
 }
 
 /** @param {KeyboardEvent} event */
 function onKeyUp(event) {
-  if (event.key === "Dead" && firstKey && event.code === firstKey) {
-    sendDeadKey();
+  if (event.key === "Dead" && event.code === firstKey?.code) {
+    sendDeadKey(firstKey);
   }
   isAccent &&= followsDeadKey;
-  checkModifiers(event);
-  keepKeyInOrder(event);
 }
 
-function sendDeadKey() {
-  tapKey(firstKey);
-  firstKey = "";
+/** @param {KeyboardEvent} event */
+function sendDeadKey(event) {
+  tap(event);
+  firstKey = undefined;
   isAccent = followsDeadKey = true;
 }
 
 /** @param {KeyboardEvent} event */
-function checkModifiers(event) {
-  if (mayHaveMissedModifiers) {
-    correctModifiers(event);
-  }
+function tap(event) {
+  typeKey(event, "keydown");
+  typeKey(event, "keyup");
 }
 
 /** @param {HTMLTextAreaElement} field */

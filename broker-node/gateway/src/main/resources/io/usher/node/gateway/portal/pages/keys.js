@@ -1,15 +1,11 @@
-// Keys that the browser or the device keeps for itself, and the keyboard of a phone or tablet.
+// The keyboard of the desktop's page: its settings, keys that the device keeps for itself, and a touch keyboard.
 import { element } from "./dom.js";
 import { required } from "./elements.js";
 import { setUpInputMethod } from "./input-method.js";
+import { view } from "./ironrdp/text-field.js";
+import { captureKeys, press, translator } from "./remote-keyboard.js";
 import { text } from "./texts.js";
-import { inOrder, typeText } from "./typing.js";
-
-/**
- * @typedef {object} Screen
- * @property {() => void} focusScreen
- * @property {(codes: string[]) => void} press
- */
+import { inOrder, releaseKeysInOrder, typeKey, typeText } from "./typing.js";
 
 /** @type {Record<string, string[]>} */
 const SPECIAL = {
@@ -27,20 +23,33 @@ const SPECIAL = {
 // What the field of the touch keyboard starts with, since Backspace in an empty field is not reported.
 const FILLER = " ".repeat(200);
 
-/** @param {Screen} screen */
-export function setUpKeys(screen) {
+/** @param {() => void} focusScreen */
+export function setUpKeys(focusScreen) {
   required("special-keys").append(...Object.entries(SPECIAL).map(([name, codes]) => {
     const key = element("button", {}, name.replace("Ctrl", text("ctrlKey")).replace("Del", text("deleteKey")));
     key.addEventListener("click", () => {
       required("menu").hidePopover();
-      screen.press(codes);
-      screen.focusScreen();
+      inOrder(() => press(codes));
+      focusScreen();
     });
     return key;
   }));
   askBeforeKeysClose();
-  setUpTouchKeyboard(screen);
+  setUpMacKeys();
+  setUpTouchKeyboard();
   setUpInputMethod();
+  captureKeys(view(), typeKey, releaseKeysInOrder);
+}
+
+function setUpMacKeys() {
+  const { settings } = translator;
+  const choice = /** @type {HTMLInputElement} */ (required("mac-keys"));
+  required("mac-keys-label").hidden = settings.platform !== "apple";
+  choice.checked = Boolean(settings.hasMacKeys);
+  choice.addEventListener("change", () => {
+    localStorage.setItem("mac-keys", choice.checked ? "on" : "off");
+    settings.hasMacKeys = choice.checked;
+  });
 }
 
 /** Ctrl+W is meant for a window of the desktop. Links and the tab's own close button need no question. */
@@ -54,19 +63,12 @@ function askBeforeKeysClose() {
   addEventListener("beforeunload", (event) => isHeld && required("curtain").hidden && event.preventDefault());
 }
 
-/**
- * Touch keyboards report text instead of keys, and xrdp 0.9 takes only keys. So the desktop gets a US layout, and the
- * changes of a hidden field are typed on that.
- * @param {Screen} screen
- */
-function setUpTouchKeyboard(screen) {
+/** Touch keyboards report text instead of keys, so the changes of a hidden field are typed. */
+function setUpTouchKeyboard() {
   const field = /** @type {HTMLTextAreaElement} */ (required("typed"));
-  const layout = /** @type {HTMLSelectElement} */ (required("keyboard"));
   let known = FILLER;
   required("touch-keyboard").hidden = navigator.maxTouchPoints === 0;
   required("touch-keyboard").addEventListener("click", () => {
-    layout.value = "en-US";
-    layout.dispatchEvent(new Event("input"));
     known = field.value = FILLER;
     field.focus();
   });
@@ -75,9 +77,13 @@ function setUpTouchKeyboard(screen) {
     known = field.value;
     const differs = before.findIndex((character, at) => character !== after[at]);
     const same = differs < 0 ? before.length : differs;
-    before.slice(same).forEach(() => inOrder(() => screen.press(["Backspace"])));
-    if (after.length > same) {
-      typeText(after.slice(same).join(""));
+    before.slice(same).forEach(() => inOrder(() => press(["Backspace"])));
+    for (const part of after.slice(same).join("").split(/(\n)/).filter(Boolean)) {
+      if (part === "\n") {
+        inOrder(() => press(["Enter"]));
+      } else {
+        typeText(part);
+      }
     }
   });
 }

@@ -1,13 +1,16 @@
 // The RDP client: one connection after the other, drawn into one element.
 import { byId } from "./dom.js";
 import { view } from "./ironrdp/element.js";
+import { setUpTouch } from "./touch.js";
 
 export { setClipboard, showDesktop } from "./ironrdp/connection.js";
-export { client, focusNewScreen, focusScreen, followsClipboard, hasFocus, press } from "./ironrdp/element.js";
+export { client, focusNewScreen, focusScreen, followsClipboard, hasFocus } from "./ironrdp/element.js";
 
 // Desktops are unusable below this, and are scaled down instead. RDP takes no more than the largest side.
 const SMALLEST = { width: 640, height: 480 };
 const LARGEST_SIDE = 8_192;
+
+setUpTouch(view);
 
 /*
  * The size of a desktop that fills the window. Hosts draw in steps of four pixels. xrdp 0.9 cannot be told a scale, so

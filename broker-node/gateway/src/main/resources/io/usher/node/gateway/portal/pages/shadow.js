@@ -4,6 +4,7 @@ import { setTitle } from "./branding.js";
 import { CRASHED, isRestart, restartClient, untilCrash } from "./ironrdp/crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
+import { captureKeys } from "./remote-keyboard.js";
 import { focusNewScreen, showDesktop } from "./screen.js";
 
 const MAX_FAILURES = 3;
@@ -30,6 +31,7 @@ const session = `sessions/${parameters.get("session")}`;
 const control = parameters.get("mode") === "control";
 
 setTitle("Remote help");
+captureKeys(required("screen"));
 // Asking is a click of its own, so that a link from elsewhere cannot put a question on a user's screen.
 if (!isRestart) {
   await offer(control ? "Control this session" : "Watch this session",

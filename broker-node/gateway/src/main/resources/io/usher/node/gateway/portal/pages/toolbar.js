@@ -33,7 +33,7 @@ export async function setUpToolbar(screen, onChange) {
   new ResizeObserver(changeSoon).observe(byId("stage"));
   setUpFullScreen(screen.focusScreen);
   setUpClipboard(screen);
-  setUpKeys(screen);
+  setUpKeys(screen.focusScreen);
   setUpFiles();
   setUpSound();
   // The desktop takes every key, the tabulator too.

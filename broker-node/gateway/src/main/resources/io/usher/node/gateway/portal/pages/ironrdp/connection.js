@@ -5,9 +5,10 @@ import { offerPrintout, refusePrintout } from "../printouts.js";
 import { nextSocket } from "../socket.js";
 import { play } from "../speaker.js";
 import { provideSocket } from "./client-socket.js";
-import { client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
+import { backend, client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
 import { requestHelperChannel } from "./helper-channel.js";
 import { HostStream } from "./host-stream.js";
+import { attachInput, detachInput, resetInput } from "./input.js";
 import { ironRdp } from "./library.js";
 import { PRINTER_DRIVER, PRINTER_NAME, collectPrintJobs } from "./printer.js";
 import { RemoteText } from "./remote-text.js";
@@ -49,6 +50,7 @@ class Files extends ironRdp.RdpFileTransferProvider {
   setSession(connected) {
     super.setSession(connected);
     session = connected;
+    attachInput(connected, backend);
   }
 }
 
@@ -84,8 +86,7 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   // The client would find out by polling that its socket is open.
   const running = opened.then(() => run(config, () => {
     const painted = awaitPicture(canvas, end.signal);
-    // xrdp discards input until it has reached the desktop.
-    painted.then(() => end.signal.aborted || heldInput.takeReleases().forEach(send));
+    painted.then(() => end.signal.aborted || releaseStuckInput(send));
     onConnected({ ...connection, painted, clipboardReady, helperChannel: stream.helperChannel });
   }));
   const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
@@ -99,6 +100,15 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     socket.close();
   }
   return reason;
+}
+
+/**
+ * xrdp discards input until it has reached the desktop.
+ * @param {(packet: Uint8Array<ArrayBuffer>) => unknown} send
+ */
+function releaseStuckInput(send) {
+  resetInput();
+  heldInput.takeReleases().forEach(send);
 }
 
 /**
@@ -143,9 +153,7 @@ async function protocolError(error) {
 /** @param {object} config */
 function shutDown(config) {
   if (session) {
-    // Defect: the element goes on passing input to a session that has ended, which throws.
-    // Remove when it forgets such a session.
-    session.applyInputs = session.releaseAllInputs = session.synchronizeLockKeys = () => {};
+    detachInput(session);
   }
   if (shown === config) {
     shown = undefined;

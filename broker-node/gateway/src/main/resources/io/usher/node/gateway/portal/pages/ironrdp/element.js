@@ -10,6 +10,11 @@ import { loadDecoder } from "./remotefx.js";
 const CLIPBOARD_SET_UP = 300;
 
 export const heldInput = new HeldInput();
+export const backend = {
+  ...ironRdp.Backend,
+  SessionBuilder: observeSessions(ironRdp.Backend.SessionBuilder),
+  DeviceEvent: heldInput.observe(ironRdp.Backend.DeviceEvent)
+};
 const loaded = Promise.all([loadDecoder(), ironRdp.init("WARN")]);
 export const view = document.createElement("iron-remote-desktop");
 // Reading the clipboard without permission would make the browser ask a question that nothing explains.
@@ -35,11 +40,9 @@ async function awaitClipboardSetUp() {
 
 /** @returns {Promise<import("./library.js").Client>} */
 function createClient() {
-  const { Backend } = ironRdp;
   view.setAttribute("scale", "fit");
   view.setAttribute("flexcenter", "true");
-  const SessionBuilder = observeSessions(Backend.SessionBuilder);
-  Object.assign(view, { module: { ...Backend, SessionBuilder, DeviceEvent: heldInput.observe(Backend.DeviceEvent) } });
+  Object.assign(view, { module: backend });
   const ready = new Promise((resolve) => view.addEventListener("ready", (event) => {
     const created = /** @type {CustomEvent} */ (event).detail.irgUserInteraction;
     created.setEnableAutoClipboard(followsClipboard);
@@ -60,19 +63,4 @@ export function focusNewScreen() {
 
 export function hasFocus() {
   return document.activeElement === view;
-}
-
-/**
- * Presses keys together.
- *
- * Defect: the element has calls for only a few combinations, and takes other keys only while it has the focus.
- * Remove when it has a call for any key.
- * @param {string[]} codes as in KeyboardEvent.code
- */
-export function press(codes) {
-  const focused = /** @type {HTMLElement} */ (document.activeElement);
-  view.focus();
-  codes.forEach((code) => dispatchEvent(new KeyboardEvent("keydown", { code })));
-  codes.toReversed().forEach((code) => dispatchEvent(new KeyboardEvent("keyup", { code })));
-  focused.focus();
 }

@@ -7,9 +7,11 @@ import "../rdp/iron-remote-desktop.js";
 /** @typedef {{ width: number, height: number }} Size */
 /** @typedef {{ addText(type: string, text: string): void }} ClipboardData */
 /**
- * @typedef {Record<"applyInputs" | "releaseAllInputs" | "synchronizeLockKeys", () => void> & {
- *   onClipboardPaste(data: ClipboardData): Promise<void>
- * }} Session
+ * @typedef {object} Session
+ * @property {(transaction: object) => void} applyInputs
+ * @property {() => void} releaseAllInputs
+ * @property {(scroll: boolean, num: boolean, caps: boolean, kana: boolean) => void} synchronizeLockKeys
+ * @property {(data: ClipboardData) => Promise<void>} onClipboardPaste
  */
 /**
  * @typedef {object} ConfigBuilder
@@ -37,6 +39,7 @@ import "../rdp/iron-remote-desktop.js";
  *   Backend: {
  *     ClipboardData: new () => ClipboardData,
  *     DeviceEvent: Record<string, (...values: number[]) => unknown>,
+ *     InputTransaction: new () => { addEvent(event: unknown): void },
  *     SessionBuilder: new () => object
  *   },
  *   RdpFileTransferProvider: new () => { setSession(session: Session): void },

@@ -1,12 +1,12 @@
 /*
- * Lets a text field stand in for the canvas. The client takes keys while the focus is anywhere inside its element.
+ * Lets a text field stand in for the canvas.
  *
  * Defect: the element gives the focus to its canvas, for which browsers switch input methods off.
  * Remove when it handles composition events.
  */
 
 // Importing element.js would make the page wait for the client before it shows anything.
-const view = () => /** @type {HTMLElement & { shadowRoot: ShadowRoot }} */ (
+export const view = () => /** @type {HTMLElement & { shadowRoot: ShadowRoot }} */ (
   document.querySelector("iron-remote-desktop"));
 
 /** @param {HTMLElement} field gets the focus whenever the remote screen does */
@@ -15,16 +15,4 @@ export function focusInsteadOfCanvas(field) {
   view().shadowRoot.append(field);
   canvas.removeAttribute("tabindex");
   canvas.focus = (options) => field.focus(options);
-}
-
-/**
- * Gives the client a key event, wherever the focus is.
- * @param {string} type
- * @param {KeyboardEventInit} key
- */
-export function sendKey(type, key) {
-  const focused = /** @type {HTMLElement} */ (document.activeElement);
-  view().focus();
-  dispatchEvent(new KeyboardEvent(type, key));
-  focused.focus();
 }
