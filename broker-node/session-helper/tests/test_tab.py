@@ -5,13 +5,14 @@ import json
 import os
 import socket
 import struct
+import time
 from unittest import mock
 
 from harness import TIMEOUT, HelperTest
 from usher_session.print_backend import save
 from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
-from usher_session.tab_channel import CONTROL, FROM_HOST, TO_HOST, TabChannel
-from usher_session.user_files import PRINTOUTS, UPLOADS
+from usher_session.tab_channel import CONTROL, FROM_HOST, KEY_TIMEOUT, TO_HOST, TabChannel
+from usher_session.user_files import ABANDONED_AFTER, PRINTOUTS, UPLOADS
 
 
 class TabTest(HelperTest):
@@ -36,9 +37,9 @@ class TabTest(HelperTest):
         self.token = fields.pop("token").encode()
         return fields
 
-    def encode(self, kind, data=b"", **fields):
+    def encode(self, kind, data=b"", key=None, **fields):
         body = json.dumps(fields).encode() + b"\n" + data
-        return struct.pack("<H16sI", kind, self.token, len(body)) + body
+        return struct.pack("<H16sI", kind, key.encode() if key else self.token, len(body)) + body
 
     def ask(self, kind, data=b"", **fields):
         self.channel.sendall(self.encode(kind, data, **fields))
@@ -60,6 +61,59 @@ class TabTest(HelperTest):
             self.assertEqual(reply, self.ask(TO_HOST, **last))
             found = {file.name: file.read_bytes() for file in (self.home / UPLOADS).iterdir() if file.exists()}
             self.assertEqual({expected: expected.encode() for _, expected in names}, found)
+
+    def test_an_upload_goes_on_where_it_stopped_and_is_saved_once(self):
+        self.connect()
+        begin = {"type": "begin-upload", "upload": "1", "size": 6}
+        key = self.ask(TO_HOST, **begin)["key"]
+        self.channel.sendall(b"".join(self.encode(TO_HOST, b"ab", key, offset=offset) for offset in (0, 2)))
+        self.assertEqual([{}, {}], [self.reply(), self.reply()])
+        self.assertEqual([], list((self.home / UPLOADS).glob("[!.]*")))
+
+        resumed = self.ask(TO_HOST, **begin)
+        self.assertEqual(4, resumed["offset"])
+        self.assertEqual({"name": "a"}, self.ask(TO_HOST, b"cd", key=resumed["key"], offset=4, name="a"))
+        self.assertEqual("a", self.ask(TO_HOST, **begin)["name"])
+        self.assertEqual({"a": b"ababcd"}, {file.name: file.read_bytes() for file in (self.home / UPLOADS).iterdir()})
+
+    def test_an_upload_that_cannot_fit_is_refused_at_once_and_abandoned_ones_are_deleted(self):
+        self.connect()
+        (self.home / UPLOADS).mkdir()
+        for name, age in ((".incomplete-old", ABANDONED_AFTER + 9), (".incomplete-new", 0), ("old", 10 ** 8)):
+            (self.home / UPLOADS / name).touch()
+            os.utime(self.home / UPLOADS / name, (0, time.time() - age))
+        self.assertEqual({"error": "full"}, self.ask(TO_HOST, type="begin-upload", upload="1", size=2 ** 60))
+        self.assertEqual({".incomplete-new", "old"}, {file.name for file in (self.home / UPLOADS).iterdir()})
+
+    def test_a_key_is_good_for_one_file_and_one_direction(self):
+        self.connect()
+        for name in ("offered", "other"):
+            (self.home / name).write_text(name)
+        read = self.ask(FROM_HOST, type="begin-download", path=["offered"])["key"]
+        self.ask(FROM_HOST, key=read, type="list", path=["other"], offset=1, length=3)
+        self.assertEqual(b"ffe", self.data)
+        write = self.ask(TO_HOST, type="begin-upload", upload="1", size=0)["key"]
+        self.assertEqual({"name": "new"}, self.ask(TO_HOST, key=write, offset=0, name="new"))
+        self.assertEqual({"error": "failed"}, self.ask(TO_HOST, key=write, upload=None, offset=0, name="second"))
+
+        self.channel.sendall(self.encode(FROM_HOST, key=write, offset=0))
+        self.assertRaises(ConnectionResetError, self.replies.read, 1)
+
+    def test_the_token_changes_with_a_request_that_has_a_key(self):
+        self.connect()
+        key = self.ask(TO_HOST, type="begin-upload", upload="1", size=0)["key"]
+        self.channel.sendall(self.encode(TO_HOST, key=key, offset=0) + self.encode(FROM_HOST, type="list", path=[]))
+        self.assertEqual({}, self.reply())
+        self.assertRaises(ConnectionResetError, self.replies.read, 1)
+
+    def test_a_key_expires_when_it_is_not_used(self):
+        channel = TabChannel(self.home / "api", self.fail)
+        key, now = channel.grant(FROM_HOST, {"type": "read"}).encode(), time.monotonic()
+        for step in (1, 2):
+            with mock.patch("time.monotonic", return_value=now + step * (KEY_TIMEOUT - 1)):
+                self.assertEqual({"type": "read"}, channel._use_key(FROM_HOST, key))
+        with mock.patch("time.monotonic", return_value=now + 3 * KEY_TIMEOUT):
+            self.assertRaises(ValueError, channel._use_key, FROM_HOST, key)
 
     def test_only_visible_files_of_the_home_folder_can_be_read(self):
         self.connect()

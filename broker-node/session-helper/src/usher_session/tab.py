@@ -5,18 +5,19 @@ import logging
 import os
 import time
 from pathlib import Path
-from typing import Callable, Optional
+from typing import Callable
 
 from .events import in_background
 from .language import save_portal_language
 from .printouts import Printouts
 from .tab_channel import CONTROL, FROM_HOST, TO_HOST, Fields, TabChannel
-from .user_files import PRINTOUTS, UPLOADS, NewFile, entries, newest, read_part, visible_path
+from .uploads import Uploads
+from .user_files import PRINTOUTS, UPLOADS, entries, newest, read_part, visible_path
 
 POLL_INTERVAL = 1.0
-UPLOAD_TIMEOUT = 120.0
-# Pictures wait behind a part on a slow line.
-PART_BYTES = 64 * 1024
+# For pages of earlier releases, which name no length.
+DEFAULT_PART_BYTES = 64 * 1024
+MAX_PART_BYTES = 256 * 1024
 MAX_LISTED = 1000
 
 
@@ -27,14 +28,13 @@ class Tab:
         self._printouts = Printouts(self._home, Path(runtime), show)
         sockets = os.environ.get("XRDP_SOCKET_PATH") or runtime
         self._channel = TabChannel(Path(sockets, f"xrdpapi_{display}"), self._handle)
-        self._upload: Optional[NewFile] = None
-        self._upload_deadline = 0.0
+        self._uploads = Uploads(self._home / UPLOADS)
 
     def start(self) -> None:
         in_background(self._run)
 
     def close(self) -> None:
-        self._end_upload()
+        self._uploads.end()
 
     def _run(self) -> None:
         while True:
@@ -49,9 +49,9 @@ class Tab:
 
     def _poll(self, now: float) -> None:
         self._printouts.poll(now)
-        self._channel.announce({"printouts": list(self._printouts.names), "latest": self._printouts.latest()})
-        if now >= self._upload_deadline:
-            self._end_upload()
+        printouts = {"printouts": list(self._printouts.names), "latest": self._printouts.latest()}
+        self._channel.announce({**printouts, "hasKeys": True})
+        self._uploads.poll(now)
 
     def _handle(self, kind: int, request: Fields, data: bytes) -> tuple[Fields, bytes]:
         self._printouts.seen_by_tab()
@@ -69,14 +69,17 @@ class Tab:
         except (OSError, KeyError, TypeError, ValueError, OverflowError) as error:
             logging.warning("a request of the tab failed: %r", error)
             if kind == TO_HOST:
-                self._end_upload()
+                self._uploads.end()
             is_full = isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT)
             return {"error": "full" if is_full else "denied" if isinstance(error, PermissionError) else "failed"}, b""
 
     def _read(self, request: Fields) -> tuple[Fields, bytes]:
         if request["type"] == "read":
-            data, status = read_part(visible_path(self._home, request["path"]), request["offset"], PART_BYTES)
+            length = min(request.get("length", DEFAULT_PART_BYTES), MAX_PART_BYTES)
+            data, status = read_part(visible_path(self._home, request["path"]), request["offset"], length)
             return {"size": status.st_size, "version": f"{status.st_ino}-{status.st_size}-{status.st_mtime_ns}"}, data
+        if request["type"] == "begin-download":
+            return {"key": self._channel.grant(FROM_HOST, {"type": "read", "path": request["path"]})}, b""
         if request["type"] == "list":
             found = newest(entries(visible_path(self._home, request["path"])), MAX_LISTED + 1)
             listed = [{"name": entry.name, "isFolder": entry.is_folder, "size": entry.size} for entry in found]
@@ -89,25 +92,12 @@ class Tab:
         raise ValueError("unknown request")
 
     def _write(self, request: Fields, data: bytes) -> Fields:
+        if request["type"] == "write":
+            return self._uploads.write(request, data)
+        if request["type"] == "begin-upload":
+            state = self._uploads.begin(request["upload"], request["size"])
+            return {**state, "key": self._channel.grant(TO_HOST, {"type": "write", "upload": request["upload"]})}
         if request["type"] == "cancel":
-            self._end_upload()
+            self._uploads.end()
             return {}
-        if request["type"] != "write":
-            raise ValueError("unknown request")
-        if request["offset"] == 0:
-            self._end_upload()
-            self._upload = NewFile(self._home / UPLOADS)
-        if self._upload is None or self._upload.content.tell() != request["offset"]:
-            raise ValueError("a part of the upload is missing")
-        self._upload_deadline = time.monotonic() + UPLOAD_TIMEOUT
-        self._upload.content.write(data)
-        if "name" not in request:
-            return {}
-        name = self._upload.publish(request["name"])
-        self._end_upload()
-        return {"name": name}
-
-    def _end_upload(self) -> None:
-        upload, self._upload = self._upload, None
-        if upload is not None:
-            upload.close()
+        raise ValueError("unknown request")

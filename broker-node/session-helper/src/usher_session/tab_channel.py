@@ -1,12 +1,15 @@
 """The RDP channel "usher" to the portal's page (session-helper.js), through the API socket of xrdp-chansrv.
 
-The page sends one request at a time: kind, token, length and body. Replies and announcements are "USHR", length and
-body. A body is a line of JSON, followed by file contents.
+A request is kind, token, length and body. Replies, which come in order, and announcements are "USHR", length and body.
+A body is a line of JSON, followed by file contents.
 
 The gateway enforces a resource's transfer policy by the first two bytes of each RDP message, so the kinds are the
 clipboard's message types with the same effect. chansrv does not pass on where a message starts, so a client could hide
 a forbidden request within an allowed message. The token prevents that: it is issued only after the previous request has
 been read, and no allowed message can start with it.
+
+A token allows only one request at a time, which is too slow for files. So a transfer begins with a token, and gets a
+key. Any number of requests can have that key in place of the token, but only for the same file and direction.
 
 libxrdpapi speaks the same protocol to chansrv, but hides its socket, and leaks it whenever a client lacks the channel.
 """
@@ -17,8 +20,9 @@ import os
 import select
 import socket
 import struct
+import time
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from .changes import Changes, modified
 
@@ -26,6 +30,9 @@ from .changes import Changes, modified
 CONTROL, FROM_HOST, TO_HOST = 3, 8, 9
 MAX_REQUEST_BYTES = 256 * 1024
 SOCKET_TIMEOUT = 10.0
+# Keys expire when they are not used, since the next connection may have a stricter policy.
+KEY_TIMEOUT = 120.0
+MAX_KEYS = 16
 
 _NAME = b"usher"
 _HEADER = struct.Struct("<H16sI")
@@ -35,12 +42,19 @@ Fields = dict[str, Any]
 Handler = Callable[[int, Fields, bytes], tuple[Fields, bytes]]
 
 
+class Grant(NamedTuple):
+    kind: int
+    fields: Fields
+    expires: float
+
+
 class TabChannel:
     def __init__(self, path: Path, handler: Handler) -> None:
         self._path = path
         self._handler = handler
         self._token = _new_token()
         self._changes = Changes()
+        self._grants: dict[bytes, Grant] = {}
         # A connection is bound to the number that the channel had when it was opened, and chansrv passes requests to
         # the oldest one with the client's number. These are the one that was last used, and the newest.
         self._connections: list[socket.socket] = []
@@ -58,6 +72,14 @@ class TabChannel:
             connection.close()
             return
         self._keep([*self._connections[:1], connection])
+
+    def grant(self, kind: int, fields: Fields) -> str:
+        """Returns a key for requests of this kind, which get these fields."""
+        if len(self._grants) == MAX_KEYS:
+            del self._grants[min(self._grants, key=lambda key: self._grants[key].expires)]
+        key = _new_token()
+        self._grants[key.encode()] = Grant(kind, fields, time.monotonic() + KEY_TIMEOUT)
+        return key
 
     def serve(self, timeout: float) -> bool:
         """Answers one request. Returns False if nothing arrives in time."""
@@ -96,11 +118,22 @@ class TabChannel:
 
     def _answer(self, connection: socket.socket) -> None:
         kind, token, length = _HEADER.unpack(_receive(connection, _HEADER.size))
-        if token != self._token.encode() or length > MAX_REQUEST_BYTES:
-            raise ValueError("a request is out of turn or too long")
+        fields = {} if token == self._token.encode() else self._use_key(kind, token)
+        if length > MAX_REQUEST_BYTES:
+            raise ValueError("a request is too long")
         line, _, data = _receive(connection, length).partition(b"\n")
         self._token = _new_token()
-        self._send(connection, *self._handler(kind, json.loads(line), data))
+        request = json.loads(line)
+        if not isinstance(request, dict):
+            raise ValueError("a request is not an object")
+        self._send(connection, *self._handler(kind, {**request, **fields}, data))
+
+    def _use_key(self, kind: int, key: bytes) -> Fields:
+        grant, now = self._grants.get(key), time.monotonic()
+        if grant is None or grant.kind != kind or grant.expires < now:
+            raise ValueError("a request is out of turn")
+        self._grants[key] = grant._replace(expires=now + KEY_TIMEOUT)
+        return grant.fields
 
     def _send(self, connection: socket.socket, fields: Fields, data: bytes) -> None:
         body = json.dumps({**fields, "token": self._token}).encode() + b"\n" + data

@@ -7,6 +7,7 @@ import os
 import re
 import stat
 import tempfile
+import time
 from pathlib import Path
 from typing import Iterator, NamedTuple
 
@@ -15,7 +16,9 @@ PRINTOUTS = "Usher printouts"
 # Leaves room for a number within the usual limit of 255.
 MAX_NAME_BYTES = 240
 MAX_SUFFIX_LENGTH = 16
+ABANDONED_AFTER = 24 * 3600
 
+_INCOMPLETE = ".incomplete-"
 _UNSAFE = re.compile(r"[\x00-\x1f\x7f/\\\ud800-\udfff]")
 
 
@@ -31,7 +34,7 @@ class NewFile:
 
     def __init__(self, folder: Path) -> None:
         folder.mkdir(mode=0o700, exist_ok=True)
-        descriptor, name = tempfile.mkstemp(prefix=".incomplete-", dir=folder)
+        descriptor, name = tempfile.mkstemp(prefix=_INCOMPLETE, dir=folder)
         self._path = Path(name)
         self.content = open(descriptor, "wb")
 
@@ -53,6 +56,14 @@ class NewFile:
         with contextlib.suppress(OSError):  # A full disk refuses the rest, which is not needed.
             self.content.close()
         self._path.unlink(missing_ok=True)
+
+
+def delete_abandoned(folder: Path) -> None:
+    """Deletes the incomplete files that a crash or a power cut has left. Newer ones may belong to another session."""
+    for path in folder.glob(f"{_INCOMPLETE}*"):
+        with contextlib.suppress(OSError):  # No reason to refuse the next file.
+            if path.lstat().st_mtime < time.time() - ABANDONED_AFTER:
+                path.unlink()
 
 
 def _candidates(name: str) -> Iterator[str]:

@@ -35,10 +35,10 @@ test("two fingers scroll in small steps too, along the axis that they mostly fol
 
 test("a pinch keeps its centre, and two fingers then move the picture before they scroll", () => {
   const { perform, zoom, notches } = screen();
-  perform("pinch", [200, 100], [[128, 0], [160, 0], [256, 0]]);
-  assert.deepEqual([zoom.scale, zoom.offset], [2, { x: -200, y: -100 }]);
-  perform("twodrag", [400, 300], [[0, 0], [0, 150]]);
-  assert.deepEqual([zoom.offset, notches()], [{ x: -200, y: 0 }, [{ notches: -1, isVertical: true }]]);
+  perform("pinch", [200, 100], [[64, 0], [128, 0], [256, 0]]);
+  assert.deepEqual([zoom.scale, zoom.offset], [4, { x: -600, y: -300 }]);
+  perform("twodrag", [400, 300], [[0, 0], [0, 350]]);
+  assert.deepEqual([zoom.offset, notches()], [{ x: -600, y: 0 }, [{ notches: -1, isVertical: true }]]);
   perform("pinch", [700, 500], [[300, 0], [10, 0]]);
   assert.deepEqual([zoom.scale, zoom.offset], [1, { x: 0, y: 0 }]);
 });

@@ -179,7 +179,8 @@ async function connect(seat, logon, watch, idle) {
   };
   const onConnected = (host) => {
     makeOpaque();
-    transferFiles(host, { blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard }, host.ended);
+    const terms = { session: seat.session, blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard };
+    transferFiles(host, terms, host.ended);
     typeOver(host.text, { blocked, layout }, host.ended);
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);

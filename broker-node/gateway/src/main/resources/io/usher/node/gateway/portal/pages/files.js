@@ -4,12 +4,13 @@
  */
 import { required } from "./elements.js";
 import { HomeFolder } from "./home-folder.js";
+import { wouldRestart } from "./home-transfers.js";
 import { dismiss, notify } from "./notice.js";
+import { Progress } from "./progress.js";
 import { text } from "./texts.js";
-import { LIMITS, MAX_BYTES, MAX_FILES, describe, save } from "./transfers.js";
+import { HOME_LIMITS, LIMITS, MAX_BYTES, MAX_FILES, MAX_HOME_BYTES, describe, formatSize, save } from "./transfers.js";
 
 /** @typedef {{ name: string, size: number, isDirectory?: boolean }} RemoteFile */
-/** @typedef {{ fileIndex: number, bytesTransferred: number }} Progress */
 /**
  * The file transfer of the RDP client, for one connection.
  * @typedef {object} Provider
@@ -18,7 +19,7 @@ import { LIMITS, MAX_BYTES, MAX_FILES, describe, save } from "./transfers.js";
  * @property {(file: RemoteFile, index: number) => { completion: Promise<Blob> }} downloadFile
  * @property {() => void} dispose aborts all transfers, and forgets the handlers
  */
-/** @typedef {{ files: (File | RemoteFile)[], moved: number[], label: string, isUpload: boolean }} Transfer */
+/** @typedef {{ files: (File | RemoteFile)[], moved: number[], progress: Progress, isUpload: boolean }} Transfer */
 
 const TOPIC = "files";
 
@@ -31,8 +32,7 @@ let home;
 
 export function setUpFiles() {
   const picker = /** @type {HTMLInputElement} */ (required("picker"));
-  required("upload").title = `${text("upload")}. ${text("uploadLimit", LIMITS)}`;
-  required("upload-limit").textContent = text("uploadLimit", LIMITS);
+  showLimits(LIMITS);
   required("upload").addEventListener("click", () => isPossible() && picker.click());
   picker.addEventListener("change", () => {
     upload([...picker.files ?? []]);
@@ -57,20 +57,28 @@ export function setUpFiles() {
   });
 }
 
+/** @param {object} limits */
+function showLimits(limits) {
+  required("upload").title = `${text("upload")}. ${text("uploadLimit", limits)}`;
+  required("upload-limit").textContent = text("uploadLimit", limits);
+}
+
 /**
  * Transfers files over a connection until it ends.
  * @param {{ files: Provider, helperChannel: import("./session-helper.js").Channel }} host
- * @param {{ blocked: string[], hasFuse: boolean, onClipboard(): void }} terms the last is called when the desktop's
- *   clipboard has got files
+ * @param {{ session: string, blocked: string[], hasFuse: boolean, onClipboard(): void }} terms the last is called when
+ *   the desktop's clipboard has got files
  * @param {AbortSignal} ended
  */
-export function transferFiles({ files: provider, helperChannel }, { blocked, hasFuse, onClipboard }, ended) {
+export function transferFiles({ files: provider, helperChannel }, { session, blocked, hasFuse, onClipboard }, ended) {
   /** @param {string} direction */
   const isBlocked = (direction) => blocked.some((transfer) => transfer.endsWith(direction));
-  const upload = isBlocked("to_host") ? "uploadBlocked" : hasFuse ? undefined : "noFuse";
+  const upload = isBlocked("to_host") ? "uploadBlocked" : undefined;
   const download = isBlocked("from_host") ? "downloadBlocked" : undefined;
-  connection = { provider, obstacle: { upload, download }, onClipboard };
-  home = new HomeFolder(helperChannel, !download, ended);
+  connection = { provider, obstacle: { upload: upload ?? (hasFuse ? undefined : "noFuse"), download }, onClipboard };
+  home = new HomeFolder(helperChannel, { session, blocked: { upload, download }, ended });
+  home.onAvailable = () => showLimits(HOME_LIMITS);
+  showLimits(LIMITS);
   listen(provider);
   ended.addEventListener("abort", () => {
     connection = undefined;
@@ -84,7 +92,7 @@ export function transferFiles({ files: provider, helperChannel }, { blocked, has
 
 /** Whether connecting again would break a transfer. */
 export function isTransferring() {
-  return isUsingClipboard() || Boolean(home?.isBusy);
+  return isUsingClipboard() || wouldRestart();
 }
 
 /** Whether changing the desktop's clipboard would break a transfer. */
@@ -130,17 +138,17 @@ function isPossible() {
 }
 
 /** @param {(File | RemoteFile)[]} files */
-function isWithinLimits(files) {
-  const large = files.find((file) => file.size > MAX_BYTES);
+function isWithinLimits(files, maxBytes = MAX_BYTES) {
+  const large = files.find((file) => file.size > maxBytes);
   if (large || files.length > MAX_FILES) {
-    refuse(large ? text("tooLarge", { ...LIMITS, name: large.name }) : text("tooManyFiles", LIMITS));
+    refuse(large ? text("tooLarge", { size: formatSize(maxBytes), name: large.name }) : text("tooManyFiles", LIMITS));
   }
   return !large && files.length <= MAX_FILES;
 }
 
 /** @param {File[]} files */
 function upload(files) {
-  if (files.length === 0 || !isPossible() || !isWithinLimits(files)) {
+  if (files.length === 0 || !isPossible() || !isWithinLimits(files, home?.isAvailable ? MAX_HOME_BYTES : MAX_BYTES)) {
     return;
   }
   if (home?.isAvailable) {
@@ -149,7 +157,8 @@ function upload(files) {
   }
   // The client takes no second upload while the first has not been pasted.
   cancel();
-  const started = { files, moved: [], label: text("uploading", describe(files)), isUpload: true };
+  const progress = new Progress(TOPIC, text("uploading", describe(files)), cancel);
+  const started = { files, moved: [], progress, isUpload: true };
   connection?.provider.uploadFiles(files).completion.catch(() => transfer === started && fail());
   connection?.onClipboard();
   // The host never asks for the content of an empty file, so nothing tells when that has been pasted.
@@ -157,19 +166,19 @@ function upload(files) {
   notify(TOPIC, text("pasteToUpload", describe(files)), { onClose: cancel });
 }
 
-/** @param {Progress} progress */
+/** @param {{ fileIndex: number, bytesTransferred: number }} news */
 function showProgress({ fileIndex, bytesTransferred }) {
   if (!transfer) {
     return;
   }
-  const { files, moved, label, isUpload } = transfer;
+  const { files, moved, progress, isUpload } = transfer;
   moved[fileIndex] = Math.min(bytesTransferred, files[fileIndex].size);
-  const progress = moved.reduce((sum, bytes) => sum + bytes) / files.reduce((sum, file) => sum + file.size, 0);
-  if (isUpload && progress === 1) {
+  const share = moved.reduce((sum, bytes) => sum + bytes) / files.reduce((sum, file) => sum + file.size, 0);
+  if (isUpload && share === 1) {
     transfer = undefined;
     notify(TOPIC, text("uploaded", describe(files)));
   } else {
-    notify(TOPIC, label, { progress, onClose: cancel });
+    progress.update(share);
   }
 }
 
@@ -191,9 +200,9 @@ function offer(files) {
 
 /** @param {RemoteFile[]} files */
 async function download(files) {
-  const started = { files, moved: [0], label: text("downloading", describe(files)), isUpload: false };
-  transfer = started;
-  notify(TOPIC, started.label, { progress: 0, onClose: cancel });
+  const progress = new Progress(TOPIC, text("downloading", describe(files)), cancel);
+  const started = transfer = { files, moved: [0], progress, isUpload: false };
+  progress.update(0);
   for (const [index, file] of files.entries()) {
     const content = await connection?.provider.downloadFile(file, index).completion.catch((error) => {
       console.warn("download:", error);

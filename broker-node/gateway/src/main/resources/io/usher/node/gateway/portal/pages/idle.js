@@ -1,5 +1,7 @@
 // The pool's idle timeout: warns a user who gives no input, and then ends the connection.
-import { makeOpaque } from "./curtain.js";
+import { makeOpaque, offer } from "./curtain.js";
+import { isMovingFiles } from "./home-transfers.js";
+import { sendInput } from "./ironrdp/input.js";
 import { dismiss, notify } from "./notice.js";
 import { text } from "./texts.js";
 
@@ -8,6 +10,8 @@ export const IDLE = "idle";
 
 const MAX_WARNING = 60_000;
 const CHECK_INTERVAL = 1_000;
+/** Away from the corners, to which desktops react. */
+const RESTING_POINT = 100;
 
 /** @type {IdleTimer | undefined} */
 let running;
@@ -22,6 +26,7 @@ export class IdleTimer {
   #timeout = 0;
   #lastInput = 0;
   #isWarning = false;
+  #hiddenChecks = 0;
   #interval = setInterval(() => this.#check(), CHECK_INTERVAL);
   #expire = () => {};
   /** @type {Promise<string>} */
@@ -62,12 +67,26 @@ export class IdleTimer {
     return this.#timeout ? this.#lastInput + this.#timeout - Date.now() : Infinity;
   }
 
+  /** The screen is hidden at the timeout, but the connection stays for as long as files are moving. */
+  #finishTransfers() {
+    if (!isMovingFiles()) {
+      this.#expire();
+      return;
+    }
+    if (this.#hiddenChecks === 0) {
+      dismiss(IDLE);
+      offer(text("finishingTransfer"), text("hiddenWhileIdle"), text("disconnectNow")).then(this.#expire);
+    }
+    // The host would end a connection without input by itself.
+    sendInput([{ x: RESTING_POINT + this.#hiddenChecks++ % 2, y: RESTING_POINT }]);
+  }
+
   #check() {
     const wasWarning = this.#isWarning;
     this.#isWarning = this.#remaining() <= Math.min(MAX_WARNING, this.#timeout / 2);
     if (this.hasExpired) {
       makeOpaque();
-      this.#expire();
+      this.#finishTransfers();
     } else if (!this.#isWarning) {
       dismiss(IDLE);
     } else if (!wasWarning) {

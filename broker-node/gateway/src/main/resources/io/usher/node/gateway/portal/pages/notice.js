@@ -8,6 +8,7 @@ import { text } from "./texts.js";
  * @typedef {object} Details
  * @property {boolean} [isError]
  * @property {number} [progress] from 0 to 1
+ * @property {string} [detail] on the progress; screen readers do not announce its changes
  * @property {[string, () => void]} [action] label and effect of a button
  * @property {() => void} [onClose] makes closing the notice cancel what it is about
  */
@@ -21,11 +22,12 @@ const shown = new Map();
  * @param {string} message
  * @param {Details} [details]
  */
-export function notify(topic, message, { isError, progress, action, onClose } = {}) {
+export function notify(topic, message, { isError, progress, detail = "", action, onClose } = {}) {
   const bar = shown.get(topic)?.querySelector("progress");
   // A button that is replaced under the pointer cannot be clicked.
   if (bar && progress !== undefined && shown.get(topic)?.firstChild?.firstChild?.textContent === message) {
     bar.value = progress;
+    bar.nextElementSibling?.replaceChildren(detail);
     return;
   }
   dismiss(topic);
@@ -33,7 +35,8 @@ export function notify(topic, message, { isError, progress, action, onClose } = 
   showMessage(words, message);
   const notice = element("div", { class: isError ? "message error" : "message" },
     words,
-    progress === undefined ? "" : element("progress", { value: progress, "aria-label": message }),
+    progress === undefined ? "" : element("span", { class: "progress" },
+      element("progress", { value: progress, "aria-label": message }), element("span", {}, detail)),
     action ? button("primary", ...action) : "",
     button("quiet", text(onClose ? "cancel" : "close"), () => {
       onClose?.();

@@ -2,14 +2,16 @@
 import { element } from "./dom.js";
 import { language, text } from "./texts.js";
 
-/** A download is in the browser's memory until it is complete. */
+/** For what is in the browser's memory until it is complete. */
 export const MAX_BYTES = 500_000_000;
+export const MAX_HOME_BYTES = 50_000_000_000;
 export const MAX_FILES = 100;
 export const LIMITS = { count: MAX_FILES, size: formatSize(MAX_BYTES) };
+export const HOME_LIMITS = { count: MAX_FILES, size: formatSize(MAX_HOME_BYTES) };
 
 /** @param {number} bytes */
 export function formatSize(bytes) {
-  const [unit, factor] = bytes < 1e6 ? ["kilobyte", 1e3] : ["megabyte", 1e6];
+  const [unit, factor] = bytes < 1e6 ? ["kilobyte", 1e3] : bytes < 1e10 ? ["megabyte", 1e6] : ["gigabyte", 1e9];
   return new Intl.NumberFormat(language, { style: "unit", unit }).format(Math.ceil(bytes / factor));
 }
 

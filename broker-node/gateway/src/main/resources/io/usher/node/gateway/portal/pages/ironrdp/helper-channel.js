@@ -12,6 +12,8 @@ import { channelChunk } from "./packets.js";
 const MCS = 7;
 const CONNECT_INITIAL = 0x7f65;
 const CHUNK_BYTES = 1600;
+/** Within the gateway's limit for a message. */
+const CHUNKS_AT_ONCE = 32;
 const FIRST_CHUNK = 1;
 const LAST_CHUNK = 2;
 
@@ -63,10 +65,13 @@ export class HelperChannel {
 
   /** @param {Uint8Array} message */
   send(message) {
+    const chunks = [];
     for (let at = 0; at < message.length; at += CHUNK_BYTES) {
       const flags = (at === 0 ? FIRST_CHUNK : 0) | (at + CHUNK_BYTES >= message.length ? LAST_CHUNK : 0);
-      this.#writer.write(this.#channel,
-        join([fourBytes(message.length), fourBytes(flags), message.subarray(at, at + CHUNK_BYTES)]));
+      chunks.push(join([fourBytes(message.length), fourBytes(flags), message.subarray(at, at + CHUNK_BYTES)]));
+    }
+    while (chunks.length > 0) {
+      this.#writer.writeAll(this.#channel, chunks.splice(0, CHUNKS_AT_ONCE));
     }
   }
 }

@@ -146,9 +146,20 @@ export class ChannelWriter {
    * @param {ArrayLike<number>} data
    */
   write(channel, data) {
+    this.writeAll(channel, [data]);
+  }
+
+  /**
+   * Sends packets in one message, which costs the browser and the gateway far less than one each.
+   * @param {number} channel
+   * @param {ArrayLike<number>[]} packets their data, with at most 64 KiB in all
+   */
+  writeAll(channel, packets) {
     const word = (/** @type {number} */ value) => twoBytes(value).reverse();
-    const request = [SEND_DATA_REQUEST, ...word(this.user - FIRST_USER), ...word(channel), 0x70,
-      ...word(LONG_LENGTH | data.length)];
-    this.#send(join([[TPKT, 0, ...word(MCS + request.length + data.length), 2, 0xf0, 0x80], request, data]));
+    this.#send(join(packets.flatMap((data) => {
+      const request = [SEND_DATA_REQUEST, ...word(this.user - FIRST_USER), ...word(channel), 0x70,
+        ...word(LONG_LENGTH | data.length)];
+      return [[TPKT, 0, ...word(MCS + request.length + data.length), 2, 0xf0, 0x80], request, data];
+    })));
   }
 }
