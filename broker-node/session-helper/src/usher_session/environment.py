@@ -61,7 +61,9 @@ class Environments:
 
     def for_desktop(self) -> Environment:
         """Without the profile, which the desktop's script loads itself, but on the bus of running applications."""
-        return self._original.plus(self._bus_variables).plus(mark(""))
+        folders = self._original.variables.get("XDG_CONFIG_DIRS") or "/etc/xdg"
+        defaults = {"XDG_CONFIG_DIRS": f"{FOLDER / 'xdg'}:{folders}"}
+        return self._original.plus(self._bus_variables).plus(defaults).plus(mark(""))
 
     def login(self) -> Environment:
         """Loads the profile on first use, so that a session that starts as a desktop does not run it twice."""

@@ -54,7 +54,7 @@ export const FORMS = [
     blockedTransfers: ["TRANSFER_CLIPBOARD_FROM_HOST", "TRANSFER_FILES_TO_HOST"], concurrentUserLimit: "25",
     overConcurrentUserLimit: "OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_START", requiredLabels: "gpu = yes, os=linux",
     preferredLabels: "zone=east", preferClientZone: true, hasRules: true, filterRules: RULES,
-    defaultEffect: "FILTER_EFFECT_DENY"
+    defaultEffect: "FILTER_EFFECT_DENY", multipleMonitors: true, microphone: true
   }],
   [edit(limited, site), { blockedTransfers: [], requiredLabels: "" }],
   [edit({ ...limited, concurrentUserLimit: 25 }, site),

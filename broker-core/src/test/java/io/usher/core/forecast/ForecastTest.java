@@ -158,7 +158,8 @@ class ForecastTest {
                 open.routes(),
                 open.labels(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                open.devices());
         apply(new UpdateResource(DESK, Optional.empty(), closed));
 
         ForecastResult foreseen = foreseen(question(Optional.of(new Logons(logon("dave"), 1))));

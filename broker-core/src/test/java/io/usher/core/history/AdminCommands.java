@@ -48,6 +48,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SessionPolicy;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.resource.ClientDevices;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.Icon;
 import io.usher.core.model.resource.Resource;
@@ -300,7 +301,8 @@ final class AdminCommands {
                 routes(),
                 new LabelChoices(chance).policy(),
                 chance.percent(3) ? Optional.of(new Icon("mail")) : Optional.empty(),
-                chance.percent(3) ? List.of(Transfer.FILES_FROM_HOST) : List.of());
+                chance.percent(3) ? List.of(Transfer.FILES_FROM_HOST) : List.of(),
+                new ClientDevices(chance.percent(2), chance.percent(2)));
     }
 
     private List<Route> routes() {

@@ -68,6 +68,8 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     public static final FeatureLevel REMOVED_METHODS = new FeatureLevel(6);
     /** Gateways send VRRP advertisements to each other's addresses. */
     public static final FeatureLevel UNICAST_VRRP = new FeatureLevel(6);
+    /** Resources ask RDP clients for all monitors and the microphone. */
+    public static final FeatureLevel CLIENT_DEVICES = new FeatureLevel(6);
 
     /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
     private static final int HIGHEST = 6;

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param labels which hosts may serve it, and which are preferred
  * @param icon its icon; empty for the default of its kind
  * @param blockedTransfers what must not pass between client and session; such a resource opens only in a browser tab
+ * @param devices what its .rdp files ask RDP clients to use
  */
 public record ResourceSettings(
         String displayName,
@@ -37,7 +38,8 @@ public record ResourceSettings(
         List<Route> routes,
         LabelPolicy labels,
         @AddedLater(level = 3) Optional<Icon> icon,
-        @AddedLater(level = 4) List<Transfer> blockedTransfers) {
+        @AddedLater(level = 4) List<Transfer> blockedTransfers,
+        @AddedLater(level = 6) ClientDevices devices) {
 
     /** Most pools of one resource. */
     public static final int MAX_POOLS = 16;
@@ -78,7 +80,8 @@ public record ResourceSettings(
                 routes,
                 LabelPolicy.NONE,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                ClientDevices.NONE);
     }
 
     /** Settings of a resource without a limit, at the top and for every user. */
@@ -102,6 +105,9 @@ public record ResourceSettings(
 
     /** The minimum feature level of a site with these settings. */
     public FeatureLevel needs() {
+        if (!devices.equals(ClientDevices.NONE)) {
+            return FeatureLevel.CLIENT_DEVICES;
+        }
         if (!blockedTransfers.isEmpty()) {
             return FeatureLevel.SECURITY;
         }

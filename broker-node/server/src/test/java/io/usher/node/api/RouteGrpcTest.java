@@ -99,6 +99,27 @@ class RouteGrpcTest {
     }
 
     @Test
+    void asksForMonitorsAndTheMicrophoneSeparately() {
+        assertThat(fileWith(Resource.newBuilder().setMultipleMonitors(true)))
+                .endsWith("\r\nuse multimon:i:1\r\n")
+                .doesNotContain("audio");
+        assertThat(fileWith(Resource.newBuilder().setMicrophone(true)))
+                .endsWith("\r\naudiomode:i:0\r\naudiocapturemode:i:1\r\n")
+                .doesNotContain("multimon");
+    }
+
+    private String fileWith(Resource.Builder devices) {
+        api.resources()
+                .updateResource(UpdateResourceRequest.newBuilder()
+                        .setResource(devices.setName("resources/desk"))
+                        .setUpdateMask(FieldMask.newBuilder()
+                                .addPaths("multiple_monitors")
+                                .addPaths("microphone"))
+                        .build());
+        return assign(AnswerFormat.ANSWER_FORMAT_RDP_FILE).getRdpFile();
+    }
+
+    @Test
     void startsTheApplicationInItsFile() {
         api.resources()
                 .createResource(CreateResourceRequest.newBuilder()

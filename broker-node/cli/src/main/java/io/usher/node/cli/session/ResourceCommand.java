@@ -7,6 +7,7 @@ import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientOptions;
+import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.FilterOptions;
 import io.usher.node.cli.option.LabelOptions;
@@ -33,7 +34,6 @@ import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.OverLimitPolicy;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.ResourceServiceGrpc;
-import io.usher.proto.v1.Transfer;
 import io.usher.proto.v1.UpdateResourceResponse;
 import java.util.List;
 import java.util.Optional;
@@ -128,19 +128,8 @@ public final class ResourceCommand extends CommandGroup {
         @Option(names = "--no-folder", description = "Move it to the top level.")
         private boolean top;
 
-        @Option(
-                names = "--block-transfer",
-                paramLabel = "TRANSFER,...",
-                split = ",",
-                hideParamSyntax = true,
-                converter = WordConverter.TransferWord.class,
-                completionCandidates = WordConverter.TransferWord.class,
-                description = "Transfers to block: ${COMPLETION-CANDIDATES}. Replaces all blocks. A resource that"
-                        + " blocks any opens only in a browser tab.")
-        private List<Transfer> blockedTransfers = List.of();
-
-        @Option(names = "--no-block-transfers", description = "Allow the clipboard and files in both directions.")
-        private boolean noBlockedTransfers;
+        @Mixin
+        private ConnectionOptions connection;
 
         @Mixin
         private FilterOptions filter;
@@ -155,10 +144,6 @@ public final class ResourceCommand extends CommandGroup {
             return commandLine.filter(text -> !text.isEmpty()).isPresent();
         }
 
-        private Optional<List<Transfer>> blockedTransfers() {
-            return Optional.of(blockedTransfers).filter(list -> noBlockedTransfers || !list.isEmpty());
-        }
-
         Fields fill(Resource.Builder resource) {
             Fields fields = new Fields()
                     .set("pools", Optional.of(pools).filter(list -> !list.isEmpty()), resource::addAllPools)
@@ -167,10 +152,10 @@ public final class ResourceCommand extends CommandGroup {
                     .set("maintenance_message", maintenanceMessage, resource::setMaintenanceMessage)
                     .set("command_line", commandLine, resource::setCommandLine)
                     .set("icon", icon, resource::setIcon)
-                    .set("blocked_transfers", blockedTransfers(), resource::addAllBlockedTransfers)
                     .set("concurrent_user_limit", concurrentUserLimit, resource::setConcurrentUserLimit)
                     .set("over_concurrent_user_limit", overConcurrentUserLimit, resource::setOverConcurrentUserLimit)
                     .set("folder", top ? Optional.of("") : folder, resource::setFolder);
+            connection.fill(fields, resource);
             routes.fill(fields, resource::addAllRoutes);
             labels.fill(fields, resource);
             return filter.fill(fields, resource::addAllFilterRules, resource::setDefaultEffect);

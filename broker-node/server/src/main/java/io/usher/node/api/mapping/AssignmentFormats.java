@@ -1,6 +1,7 @@
 package io.usher.node.api.mapping;
 
 import io.usher.core.model.host.Host;
+import io.usher.core.model.resource.ClientDevices;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.security.UserName;
@@ -21,6 +22,7 @@ import java.util.Set;
 public record AssignmentFormats(Set<AnswerFormat> wanted) {
 
     private static final AssignmentFormats NONE = new AssignmentFormats(Set.of());
+    private static final int PLAY_ON_CLIENT = 0;
 
     public AssignmentFormats {
         wanted = Set.copyOf(wanted);
@@ -73,9 +75,21 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
             target.resource()
                     .filter(found -> found.kind() == ResourceKind.APPLICATION && !assignment.getHostOpensResource())
                     .ifPresent(application -> addProgram(file, application, target.host()));
+            target.resource().ifPresent(found -> addDevices(file, found.settings().devices()));
             builder.setRdpFile(file.text());
         }
         return builder.build();
+    }
+
+    /** Without a line, the user's own setting in the client applies. */
+    private static void addDevices(RdpFile file, ClientDevices devices) {
+        if (devices.multipleMonitors()) {
+            file.set("use multimon", 1);
+        }
+        if (devices.microphone()) {
+            // xrdp starts its microphone only for a client that also plays sound, which FreeRDP does not by default.
+            file.set("audiomode", PLAY_ON_CLIENT).set("audiocapturemode", 1);
+        }
     }
 
     private static void addProgram(RdpFile file, Resource application, Optional<Host> host) {

@@ -3,6 +3,7 @@ package io.usher.node.api.mapping;
 import io.usher.core.command.CreateResource;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.resource.ClientDevices;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Icon;
@@ -90,7 +91,8 @@ public final class ResourceMapping {
                 routes.get(),
                 labels.get(),
                 icon.get(),
-                blocked.get());
+                blocked.get(),
+                new ClientDevices(resource.getMultipleMonitors(), resource.getMicrophone()));
     }
 
     static Supplier<List<Transfer>> transfers(
@@ -181,6 +183,8 @@ public final class ResourceMapping {
                 .setPreferClientZone(settings.labels().preferClientZone())
                 .setIcon(icon(resource))
                 .addAllBlockedTransfers(blockedTransfers(resource))
+                .setMultipleMonitors(settings.devices().multipleMonitors())
+                .setMicrophone(settings.devices().microphone())
                 .setEtag(PoolMapping.etag(resource.changed()))
                 .build();
     }

@@ -37,6 +37,8 @@ const POLICY = choice("OVER_LIMIT_POLICY_", {
 /** @type {import("./form.js").Settings<"Resource">} */
 const ADVANCED = [
   ["blockedTransfers", "Block", TRANSFERS, "block-transfer", { group: "Clipboard and files" }],
+  ["multipleMonitors", "Use all monitors", FLAG, "multiple-monitors", { group: "Remote Desktop clients" }],
+  ["microphone", "Use the microphone", FLAG, "microphone", { group: "Remote Desktop clients" }],
   ["concurrentUserLimit", "Concurrent users", LIMIT, "concurrent-user-limit",
     { group: "Licences", placeholder: "No limit" }],
   ["overConcurrentUserLimit", "When all are in use", POLICY, "over-concurrent-user-limit", { group: "Licences" }],

@@ -47,6 +47,8 @@ export class Opening {
   #running = [];
   #hasFailed = false;
   #isNewSession = false;
+  /** Whether the resource was started, and has no window yet. */
+  #isLaunching = false;
   /** @type {Seat | undefined} */
   #seat;
   /** @type {import("./logon-watch.js").LogonWatch | undefined} */
@@ -98,6 +100,7 @@ export class Opening {
     this.#assignedSession = session;
     if (!this.#target.reconnect) {
       this.#target.fence = fence;
+      this.#isLaunching = true;
     }
   }
 
@@ -121,6 +124,8 @@ export class Opening {
     this.#seat = seat;
     for (let reports = 0; !signal.aborted; reports++) {
       const isStarting = !this.#hasFailed && !this.#running.includes(this.resource) && reports < MAX_STARTING_REPORTS;
+      this.#isLaunching &&= isStarting;
+      this.#showLaunch();
       // A hidden tab needs no news once it knows its session.
       if (!document.hidden || isStarting || logon.isUrgent) {
         await this.refresh(seat, signal);
@@ -249,6 +254,13 @@ export class Opening {
       showMessage(required("failure-text"), `${this.#failure()} ${text("launchFailedAdvice")}`);
       this.#showTitle();
     }
+    this.#isLaunching &&= !this.#hasFailed && !running.includes(this.resource);
+    this.#showLaunch();
+  }
+
+  #showLaunch() {
+    const { name, kind } = descriptions.get(this.resource) ?? {};
+    required("launching").textContent = this.#isLaunching && kind === "application" ? text("launching", { name }) : "";
   }
 
   #failure() {
@@ -260,7 +272,10 @@ export class Opening {
   }
 
   #showTitle() {
-    const names = this.#shown().flatMap((id) => descriptions.get(id)?.name ?? []).join(", ") || text("yourSession");
+    const shown = this.#shown().flatMap((id) => descriptions.get(id) ?? []);
+    // Applications that run on a desktop are part of it.
+    const desktop = shown.find(({ kind }) => kind !== "application");
+    const names = (desktop ? [desktop] : shown).map(({ name }) => name).join(", ") || text("yourSession");
     required("name").textContent = names;
     setTitle(names);
   }
