@@ -8,11 +8,12 @@ import { startChromium } from "./devtools.mjs";
 import { startMonitor } from "./monitor.mjs";
 import { site, until } from "./portal-steps.mjs";
 import { slowLine } from "./slow-line.mjs";
+import { timeTransfers } from "./transfer-speed.mjs";
 
 const [ROUNDS, KEYS, WATCHED_SECONDS] = [3, 8, 3];
 const CASES = [
-  { name: "loopback", size: [1280, 720], withText: true },
-  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true },
+  { name: "loopback", size: [1280, 720], withText: true, megabytes: 80 },
+  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 20 },
   { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 } },
   { name: "loopback, full HD", size: [1920, 1080] }];
 const TOOLBAR = 40;
@@ -122,7 +123,7 @@ async function openDesktop(page, port) {
   return await awaitInPage(page, "the desktop is shown", () => globalThis.shownAt) - clicked;
 }
 
-async function measure(page, port, gatewayPid, { size, withText }) {
+async function measure(page, port, gatewayPid, { size, withText, megabytes }) {
   const figures = { "click to picture, ms": await openDesktop(page, port) };
   // In earlier releases, only the pointer gives the desktop the focus.
   await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", x: 900, y: 200 });
@@ -131,6 +132,7 @@ async function measure(page, port, gatewayPid, { size, withText }) {
   const [left, top] = await page.evaluate(() => globalThis.corner);
   const look = ([x, y, width]) => monitor.row(left + x, top + TOOLBAR + y, width);
   figures["key to picture, ms"] = await timeKeys(page, look);
+  Object.assign(figures, megabytes && await timeTransfers(page, megabytes, () => timeKeys(page, look)));
   Object.assign(figures, await watchMotion(page, gatewayPid, look, "picture"));
   figures["key to picture during motion, ms"] = await timeKeys(page, look);
   Object.assign(figures, withText && await watchMotion(page, gatewayPid, look, "text"));
@@ -149,7 +151,7 @@ function spread(values, digits) {
 function report(line, results) {
   for (const figure of Object.keys(results[0][0])) {
     const [own, other] = results.map((rounds) => rounds.map((round) => round[figure]));
-    const digits = figure.includes("Mbit/s") ? 1 : 0;
+    const digits = figure.includes("MB/s") ? 2 : figure.includes("Mbit/s") ? 1 : 0;
     const beside = other &&
       `; beside ${spread(other, digits)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
     console.log(`${line}, ${figure}: ${spread(own, digits)}${beside ?? ""}`);

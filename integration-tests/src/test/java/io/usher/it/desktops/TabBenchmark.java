@@ -49,7 +49,11 @@ class TabBenchmark {
         DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
         DesktopPortals portals = test.keep(new DesktopPortals(site, test.folder()));
         site.publish();
-        DesktopHost host = lab.addHost("h1", files -> files.set("sesman.ini", "MaxSessions", "53"));
+        DesktopHost host = lab.addHost("h1", files -> {
+            files.set("sesman.ini", "MaxSessions", "53");
+            // Adds the session helper's channel, as usher host setup does.
+            files.set("xrdp.ini", "cliprdr", "true\nusher=true");
+        });
         site.startAgent(host);
         site.awaitHost(host);
         portals.reach(host);

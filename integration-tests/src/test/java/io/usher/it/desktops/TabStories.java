@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The tabs of a user and of the help desk show what is on the host's screen. */
+/** The tabs of a user and of the help desk show what is on the host's screen, and pass on input and files. */
 @Stories
 @Tag("desktops")
 class TabStories {
@@ -41,6 +42,31 @@ class TabStories {
     @Test
     void theHelpDeskSeesADesktopOfAnySizeAndTypesArrowKeys() throws IOException {
         runAs(site.newUser(), "tab-help.mjs");
+    }
+
+    @Test
+    void windowsAndMacKeyboardsAndATouchScreenWork() throws IOException {
+        runAs(site.newUser(), "tab-devices.mjs");
+    }
+
+    @Test
+    void aTransferOutlivesAnApplicationAReconnectAndTheIdleTimeout() throws IOException {
+        site.usher("pool update office --idle-timeout 1h");
+        site.afterStory(() -> site.usher("pool update office --idle-timeout never"));
+
+        runAs(site.newUser(), "tab-files.mjs");
+    }
+
+    @Test
+    void aSlowApplicationIsAnnouncedAndLockScreenDisconnects() throws IOException {
+        Files.writeString(
+                site.host().file("/usr/local/bin/ledger"),
+                "#!/bin/sh\nuntil test -e loaded; do sleep 0.2; done\nexec xterm\n");
+        site.host().type("chmod 755 /usr/local/bin/ledger");
+        site.usher("resource create ledger --display-name Ledger --command-line ledger --pool office");
+        site.afterStory(() -> site.usher("resource delete ledger"));
+
+        runAs(site.newUser(), "tab-lock.mjs");
     }
 
     private void runAs(LabUser user, String script) throws IOException {
