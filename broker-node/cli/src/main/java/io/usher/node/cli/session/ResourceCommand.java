@@ -7,7 +7,6 @@ import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientOptions;
-import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.FilterOptions;
 import io.usher.node.cli.option.LabelOptions;
@@ -129,7 +128,7 @@ public final class ResourceCommand extends CommandGroup {
         private boolean top;
 
         @Mixin
-        private ConnectionOptions connection;
+        private DeviceOptions devices;
 
         @Mixin
         private FilterOptions filter;
@@ -155,7 +154,7 @@ public final class ResourceCommand extends CommandGroup {
                     .set("concurrent_user_limit", concurrentUserLimit, resource::setConcurrentUserLimit)
                     .set("over_concurrent_user_limit", overConcurrentUserLimit, resource::setOverConcurrentUserLimit)
                     .set("folder", top ? Optional.of("") : folder, resource::setFolder);
-            connection.fill(fields, resource);
+            devices.fill(fields, resource);
             routes.fill(fields, resource::addAllRoutes);
             labels.fill(fields, resource);
             return filter.fill(fields, resource::addAllFilterRules, resource::setDefaultEffect);

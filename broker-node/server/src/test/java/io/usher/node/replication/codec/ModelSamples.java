@@ -52,6 +52,7 @@ import io.usher.core.model.pool.SeatCost;
 import io.usher.core.model.pool.SeatCost.CounterCost;
 import io.usher.core.model.pool.SessionPolicy;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.resource.ClientDevices;
 import io.usher.core.model.resource.Criterion;
 import io.usher.core.model.resource.CriterionKind;
 import io.usher.core.model.resource.Filter;
@@ -197,7 +198,8 @@ final class ModelSamples {
                             List.of(new Label("zone", "west"), new Label("zone", "east")),
                             true),
                     Optional.empty(),
-                    List.of()),
+                    List.of(),
+                    ClientDevices.NONE),
             at(12, 3));
 
     static final Folder FOLDER = new Folder(
