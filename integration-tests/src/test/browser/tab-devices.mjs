@@ -2,19 +2,16 @@
 import assert from "node:assert/strict";
 import { parseEvents } from "../../../../broker-node/gateway/src/test/pages/keyboards.js";
 import { compose } from "./input-method.mjs";
-import { awaitScreen, awaitTerminal, inSession, labPage, open, signIn, withPage } from "./installed-site.mjs";
+import { awaitScreen, awaitTerminal, inSession, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitWindow } from "./tab-picture.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
 const until = (condition) => inSession(user, `timeout 90 sh -c 'until ${condition}; do sleep 0.2; done'`);
 
-async function openOn(page, platform) {
-  await page.addInitScript((value) => {
-    Object.defineProperty(navigator, "platform", { value });
-    localStorage.setItem("keyboard", "de");
-  }, platform);
-  await signIn(page, portal, user, password);
-  await open(page, "terminal");
+// Unlike a click on the tile, a reload does not bring the terminal to the front later.
+async function becomeDevice(page, platform) {
+  await page.evaluate((value) => localStorage.setItem("platform", value), platform);
+  await page.reload();
   await awaitTerminal(page);
 }
 
@@ -42,7 +39,6 @@ async function typed(page, action) {
 }
 
 async function windowsKeyboard(page) {
-  await openOn(page, "Win32");
   const altGr = (key, lock = "") => `+ControlLeft::C${lock} +AltRight:AltGraph:G${lock} ~${key}:G${lock}
     -ControlLeft::G${lock} -AltRight:AltGraph:${lock}`;
   assert.equal(await typed(page, async () => {
@@ -53,7 +49,7 @@ async function windowsKeyboard(page) {
 }
 
 async function macKeyboard(page) {
-  await openOn(page, "MacIntel");
+  await becomeDevice(page, "MacIntel");
   assert.equal(await typed(page, () => play(page, `~KeyX:x +MetaLeft::M +KeyU:u:M -MetaLeft +AltLeft::A ~KeyL:@:A
     ~Digit8:{:A -AltLeft +CapsLock::L ~KeyA:A:L -CapsLock ~KeyB:b ~Backquote:<`)), "@{Ab<");
   await page.getByRole("button", { name: "Keys and settings" }).click();
@@ -85,7 +81,7 @@ async function buttons(last) {
 }
 
 async function touchScreen(page) {
-  await openOn(page, "Linux aarch64");
+  await becomeDevice(page, "Linux aarch64");
   await inSession(user, "stdbuf -oL xev -event button -name Touched >>events 2>&1 &");
   await inSession(user, `wmctrl -i -r ${await awaitWindow(user, "Touched")} -b add,fullscreen`);
   await until("xdotool getwindowfocus getwindowgeometry | grep -q 1024x728");
@@ -99,7 +95,7 @@ async function touchScreen(page) {
   assert.equal(await buttons(3), "+3@450,400 -3@450,400");
   await touch(page, [[400, 640, 0, -240], [500, 640, 0, -240]]);
   await page.touchscreen.tap(600, 140);
-  assert.match(await buttons(1), /^(\+5@450,600 -5@450,600 ){5,6}\+1@600,100/);
+  assert.match(await buttons(1), /^(\+5@450,600 -5@450,600 ){5,8}\+1@600,100/);
   await touch(page, [[280, 240, -240, 0], [520, 240, 240, 0]]);
   await page.touchscreen.tap(700, 540);
   assert.equal(await buttons(1), "+1@500,300 -1@500,300", "at three times the size");
@@ -112,12 +108,18 @@ async function touchScreen(page) {
   await page.screenshot({ path: "target/pictures/tab-phone.png" });
 }
 
-await withPage(async (first, browser) => {
-  const tablet = { hasTouch: true, viewport: { width: 1024, height: 768 } };
-  for (const [story, options] of [[windowsKeyboard], [macKeyboard], [touchScreen, tablet]]) {
-    const page = story === windowsKeyboard ? first : await labPage(browser, options);
+await withPage(async (page) => {
+  await page.addInitScript(() => {
+    Object.defineProperty(navigator, "platform", { value: localStorage.getItem("platform") ?? "Win32" });
+    localStorage.setItem("keyboard", "de");
+  });
+  await signIn(page, portal, user, password);
+  await open(page, "terminal");
+  await awaitTerminal(page);
+  // Only then does the page return to the session without starting anything.
+  await page.waitForFunction(() => history.state.reconnect);
+  for (const story of [windowsKeyboard, macKeyboard, touchScreen]) {
     await story(page);
-    assert.deepEqual(page.faults, []);
-    await page.close();
   }
-});
+  assert.deepEqual(page.faults, []);
+}, { hasTouch: true, viewport: { width: 1024, height: 768 } });

@@ -18,9 +18,7 @@ await withPage(async (page) => {
   await open(page, "Desktop");
   await until("wmctrl -lx | grep -q xfdesktop && wmctrl -lx | grep -q xfce4-panel");
   await page.waitForFunction(() => document.title === "Desktop · Usher");
-  await inSession(user, "wmctrl -k on");
-  await page.screenshot({ path: "target/pictures/tab-xfce.png" });
-  const icon = "/desktop-icons/file-icons/show-unknown-removable";
+  const icon = "/desktop-icons/file-icons/show-removable";
   assert.equal(await inSession(user, `xfconf-query -c xfce4-desktop -p ${icon}`), "false");
   await inSession(user, "xflock4");
   await page.getByRole("button", { name: "Reconnect" }).click();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A program's sound reaches the tab through the host's sound server. On Debian 12 the tab says that it cannot. */
+/** Sound passes through the host's sound server. On Debian 12 the tab says that it cannot. */
 @Stories
 @Tag("desktops")
 class SoundStories {

@@ -104,7 +104,7 @@ class RouteGrpcTest {
                 .endsWith("\r\nuse multimon:i:1\r\n")
                 .doesNotContain("audio");
         assertThat(fileWith(Resource.newBuilder().setMicrophone(true)))
-                .endsWith("\r\naudiomode:i:0\r\naudiocapturemode:i:1\r\n")
+                .endsWith("\r\naudiocapturemode:i:1\r\n")
                 .doesNotContain("multimon");
     }
 

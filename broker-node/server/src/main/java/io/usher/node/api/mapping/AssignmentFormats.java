@@ -22,7 +22,6 @@ import java.util.Set;
 public record AssignmentFormats(Set<AnswerFormat> wanted) {
 
     private static final AssignmentFormats NONE = new AssignmentFormats(Set.of());
-    private static final int PLAY_ON_CLIENT = 0;
 
     public AssignmentFormats {
         wanted = Set.copyOf(wanted);
@@ -87,8 +86,7 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
             file.set("use multimon", 1);
         }
         if (devices.microphone()) {
-            // xrdp starts its microphone only for a client that also plays sound, which FreeRDP does not by default.
-            file.set("audiomode", PLAY_ON_CLIENT).set("audiocapturemode", 1);
+            file.set("audiocapturemode", 1);
         }
     }
 

@@ -12,6 +12,8 @@ export class Zoom {
 
   /** @param {{ width: number, height: number, covered: number }} area whose lowest rows a touch keyboard may cover */
   resize(area) {
+    // As when the device is turned. The desktop then gets another size.
+    this.scale = area.width === this.#area.width ? this.scale : 1;
     this.#area = area;
     this.pan({ x: 0, y: 0 });
   }
