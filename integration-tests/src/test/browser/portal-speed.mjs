@@ -12,8 +12,8 @@ import { timeTransfers } from "./transfer-speed.mjs";
 
 const [ROUNDS, KEYS, WATCHED_SECONDS] = [3, 8, 3];
 const CASES = [
-  { name: "loopback", size: [1280, 720], withText: true, megabytes: 80 },
-  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 20 },
+  { name: "loopback", size: [1280, 720], withText: true, megabytes: 40 },
+  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 15 },
   { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 } },
   { name: "loopback, full HD", size: [1920, 1080] }];
 const TOOLBAR = 40;
