@@ -162,10 +162,20 @@ public final class DesktopLab implements AutoCloseable {
     }
 
     /** Starts the client of a server's Debian release, with its files, on the client machine's network and screen. */
-    DesktopClient openWithClientOf(LabServer server, LabUser user, List<String> arguments) {
+    DesktopClient openWithClientOf(LabServer server, LabUser user, List<String> arguments, String... variables) {
         List<String> prefix = new ArrayList<>(client.intoItsNetwork());
         prefix.addAll(server.machine().intoAllButItsNetwork());
+        prefix.add("env");
+        prefix.addAll(List.of(variables));
         return startClient(prefix, user, arguments, 0);
+    }
+
+    /** Makes two monitors of the client machine's screen, until the result is closed. */
+    AutoCloseable splitClientScreen() {
+        String size = WINDOW_WIDTH + "/240x" + WINDOW_HEIGHT + "/185";
+        client.run("xrandr", "--display", DISPLAY, "--setmonitor", "left", size + "+0+0", "screen");
+        client.run("xrandr", "--display", DISPLAY, "--setmonitor", "right", size + "+" + WINDOW_WIDTH + "+0", "none");
+        return () -> client.run("xrandr", "--display", DISPLAY, "--delmonitor", "left", "--delmonitor", "right");
     }
 
     /** Types into the window at the left. Without a window manager, the focus follows the pointer. */
