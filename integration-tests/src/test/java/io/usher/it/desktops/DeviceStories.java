@@ -64,8 +64,11 @@ class DeviceStories {
 
     private void startHeadset() throws IOException {
         Files.writeString(site.host().file("/usr/local/bin/headset"), HEADSET);
-        site.host().type("systemd-run --unit headset --uid nobody -p RuntimeDirectory=headset sh /usr/local/bin/headset");
+        site.host()
+                .type("systemd-run --unit headset --uid nobody -p RuntimeDirectory=headset sh /usr/local/bin/headset");
         site.afterStory(() -> site.host().type("systemctl stop headset"));
-        await("the headset").atMost(InstalledSite.LIMIT).until(() -> Files.exists(site.host().file("/run/headset/ready")));
+        await("the headset")
+                .atMost(InstalledSite.LIMIT)
+                .until(() -> Files.exists(site.host().file("/run/headset/ready")));
     }
 }

@@ -100,6 +100,8 @@ class RouteGrpcTest {
 
     @Test
     void asksForMonitorsAndTheMicrophoneSeparately() {
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.CLIENT_DEVICES));
+
         assertThat(fileWith(Resource.newBuilder().setMultipleMonitors(true)))
                 .endsWith("\r\nuse multimon:i:1\r\n")
                 .doesNotContain("audio");

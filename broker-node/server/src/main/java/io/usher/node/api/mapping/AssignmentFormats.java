@@ -74,7 +74,8 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
             target.resource()
                     .filter(found -> found.kind() == ResourceKind.APPLICATION && !assignment.getHostOpensResource())
                     .ifPresent(application -> addProgram(file, application, target.host()));
-            target.resource().ifPresent(found -> addDevices(file, found.settings().devices()));
+            target.resource()
+                    .ifPresent(found -> addDevices(file, found.settings().devices()));
             builder.setRdpFile(file.text());
         }
         return builder.build();

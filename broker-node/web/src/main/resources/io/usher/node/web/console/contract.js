@@ -397,7 +397,7 @@ export const MESSAGES = {
     "pools": "text[]", "commandLine": "text", "etag": "text", "concurrentUserLimit": "number",
     "overConcurrentUserLimit": "text", "folder": "text", "filterRules": "FilterRule[]", "defaultEffect": "text",
     "routes": "Route[]", "requiredLabels": "Label[]", "preferredLabels": "Label[]", "preferClientZone": "flag",
-    "icon": "text", "blockedTransfers": "text[]",
+    "icon": "text", "blockedTransfers": "text[]", "multipleMonitors": "flag", "microphone": "flag",
   },
   "ResponseHeader": {"revision": "number", "logTime": "time", "broker": "text", "term": "number"},
   "RevertChangeResponse": {"header": "ResponseHeader", "object": "text", "warnings": "text[]"},
