@@ -63,6 +63,7 @@ public final class DesktopRelay {
     private final ServerWebSocket browser;
     private final HostConnector connector;
     private final Admission admission;
+    private final MessageBatcher toBrowser;
     private Optional<NetSocket> host = Optional.empty();
     private Optional<ConnectionSequence> sequence = Optional.empty();
     private Optional<TransferFilter> filter = Optional.empty();
@@ -79,6 +80,9 @@ public final class DesktopRelay {
         this.browser = browser;
         this.connector = connector;
         this.admission = admission;
+        this.toBrowser = new MessageBatcher(
+                flush -> vertx.runOnContext(later -> flush.run()),
+                message -> forward(message, host.orElseThrow(), browser));
     }
 
     /** Relays until either side ends. */
@@ -130,7 +134,7 @@ public final class DesktopRelay {
         browser.write(connected.answer());
         Optional<HostWatch> watch = admission.isAgentless() ? Optional.of(new HostWatch()) : Optional.empty();
         socket.handler(bytes -> watch.flatMap(reader -> reader.read(bytes))
-                .ifPresentOrElse(given -> hostEnded(socket, given), () -> forward(bytes, socket, browser)));
+                .ifPresentOrElse(given -> hostEnded(socket, given), () -> toBrowser.add(bytes)));
         socket.exceptionHandler(cause -> broke("host_closed", cause));
         socket.endHandler(closed -> end("host_closed"));
     }
@@ -201,6 +205,7 @@ public final class DesktopRelay {
     }
 
     private void end(String reason) {
+        toBrowser.flush();
         if (hasEnded) {
             return;
         }
