@@ -42,8 +42,8 @@ class DeviceStories {
             startHeadset();
         }
         site.afterStory(site.lab().splitClientScreen());
-        site.usher("resource update desktop --multiple-monitors true --microphone true");
-        site.afterStory(() -> site.usher("resource update desktop --multiple-monitors false --microphone false"));
+        site.usher("resource update terminal --multiple-monitors true --microphone true");
+        site.afterStory(() -> site.usher("resource update terminal --multiple-monitors false --microphone false"));
         LabUser user = site.newUser();
         String file = site.host().file("/root/devices.rdp").toString();
         new TrustingBrowser(site, InstalledSite.VIRTUAL_IP)
@@ -53,7 +53,10 @@ class DeviceStories {
                 .openWithClientOf(
                         site.host(), user, List.of("/root/devices.rdp"), "PULSE_SERVER=/run/headset/pulse/native"));
 
-        assertThat(site.inSession(user, "xrandr --listmonitors")).startsWith("Monitors: 2");
+        // A new session has a single wide monitor for a moment.
+        await().atMost(InstalledSite.LIMIT)
+                .untilAsserted(() -> assertThat(site.inSession(user, "xrandr --listmonitors"))
+                        .startsWith("Monitors: 2"));
         if (hasSound) {
             String record = "timeout 3 parec --raw | tr -d '\\0' | wc -c";
             await("a recording that is not silent")
