@@ -1,6 +1,8 @@
 // What the RDP client gets of the host's bytes. PageScriptsTest runs this beside the portal's scripts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { provideSocket } from "./ironrdp/client-socket.js";
+import { HostStream } from "./ironrdp/host-stream.js";
 import {
   SYNC, decoder, fastPath, frame, frameMarker, mutate, newCanvas, newStream, onChannel, surfaceBits, words
 } from "./rdp-fixtures.js";
@@ -26,6 +28,20 @@ test("sound, frame markers and an empty region do not reach the client, wherever
     assert.deepEqual(newStream()(bytes.slice(0, cut), bytes.slice(cut)),
       [...NO_SOUND, ...POINTER, ...packet(frame([[0, 0, 1, 1]]))]);
   }
+});
+
+test("the client gets the end of the connection sequence apart from what follows it", () => {
+  const received = [];
+  const socket = {
+    close() {},
+    addEventListener: (type, listener) => socket.receive = listener,
+    dispatchEvent: ({ data }) => received.push([...new Uint8Array(data)])
+  };
+  provideSocket(socket, new HostStream({ send() {} }), new AbortController().signal);
+  for (const bytes of [[], [...FONT_MAP, ...POINTER]]) {
+    socket.receive({ isTrusted: true, data: Uint8Array.from(bytes).buffer, stopImmediatePropagation() {} });
+  }
+  assert.deepEqual(received, [[...FONT_MAP], [...POINTER]]);
 });
 
 test("the clipboard's Monitor Ready is noticed, and the dynamic channels of the logon window are not", () => {

@@ -73,5 +73,6 @@ export const decoder = new RemoteFxDecoder(instance);
 // Returns a function that takes messages of the host, and returns what the client gets.
 export function newStream(outputs = {}) {
   const stream = new HostStream({ send() {}, play() {}, onClipboardReady() {}, ...outputs });
-  return (...messages) => messages.flatMap((message) => [...stream.filter(Uint8Array.from(message))]);
+  return (...messages) =>
+    messages.flatMap((message) => stream.filter(Uint8Array.from(message)).flatMap((packet) => [...packet]));
 }

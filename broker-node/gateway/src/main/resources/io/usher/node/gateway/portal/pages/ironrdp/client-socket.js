@@ -24,7 +24,7 @@ export function provideSocket(socket, stream, ended) {
       if (isRdp && event.isTrusted) {
         event.stopImmediatePropagation();
         try {
-          deliver(socket, stream.filter(new Uint8Array(event.data)));
+          stream.filter(new Uint8Array(event.data)).forEach((packet) => deliver(socket, packet));
         } catch (error) {
           resolve(error);
           socket.close();
@@ -36,9 +36,11 @@ export function provideSocket(socket, stream, ended) {
   });
 }
 
-/** @type {(socket: WebSocket, bytes: Uint8Array) => void} */
-function deliver(socket, { buffer }) {
-  if (buffer.byteLength > 0) {
-    socket.dispatchEvent(new MessageEvent("message", { data: buffer }));
-  }
+/**
+ * Defect: the client drops what it has read beyond the last packet of the connection sequence. So each packet is a
+ * message of its own. Remove when its "run" takes over the buffer of "connect".
+ * @type {(socket: WebSocket, packet: Uint8Array) => void}
+ */
+function deliver(socket, packet) {
+  socket.dispatchEvent(new MessageEvent("message", { data: packet.slice().buffer }));
 }

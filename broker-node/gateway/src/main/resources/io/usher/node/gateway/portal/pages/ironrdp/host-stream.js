@@ -1,5 +1,5 @@
 // Shows the host's packets to the workarounds that have to see them before the RDP client does.
-import { TPKT, join, littleEndian } from "./bytes.js";
+import { TPKT, littleEndian } from "./bytes.js";
 import { FrameAcks } from "./frame-acks.js";
 import { BITMAP, Graphics } from "./graphics.js";
 import { HelperChannel } from "./helper-channel.js";
@@ -54,16 +54,16 @@ export class HostStream {
   }
 
   /**
-   * Takes the next message of the socket, and returns the bytes for the RDP client.
+   * Takes the next message of the socket, and returns the packets for the RDP client.
    * @param {Uint8Array} bytes may be edited in place
    * @throws {RangeError} if they are not valid RDP
    */
   filter(bytes) {
     // The client works in microtasks, which all run before the next message.
     this.#graphics.clientCaughtUp();
-    return join(this.#splitter.split(bytes).flatMap((packet) => packet[0] === TPKT
+    return this.#splitter.split(bytes).flatMap((packet) => packet[0] === TPKT
       ? this.#onSlowPath(packet)
-      : this.#assembler.assemble(packet).flatMap((update) => this.#onUpdate(update))));
+      : this.#assembler.assemble(packet).flatMap((update) => this.#onUpdate(update)));
   }
 
   /** Leaves the canvas to the next connection. */
