@@ -162,14 +162,14 @@ final class AdminCommands {
         return new DeletePool(chance.oneOf(Names.POOLS));
     }
 
-    Command createResource(ResourceId id) {
+    Command createResource(BrokerView view, ResourceId id) {
         ResourceKind kind = chance.oneOf(List.of(ResourceKind.values()));
-        return new CreateResource(id, kind, resourceSettings());
+        return new CreateResource(id, kind, resourceSettings(view));
     }
 
     Command updateResource(BrokerView view) {
         ResourceId id = chance.oneOf(Names.RESOURCES);
-        return new UpdateResource(id, expected(view.resource(id).map(Resource::changed)), resourceSettings());
+        return new UpdateResource(id, expected(view.resource(id).map(Resource::changed)), resourceSettings(view));
     }
 
     Command deleteResource() {
@@ -278,7 +278,7 @@ final class AdminCommands {
         return new Counters(!memory || chance.percent(70), memory, chance.percent(50), weights, custom);
     }
 
-    private ResourceSettings resourceSettings() {
+    private ResourceSettings resourceSettings(BrokerView view) {
         List<PoolId> pools = new ArrayList<>(Names.USED_POOLS);
         pools.removeIf(pool -> chance.percent(35));
         if (pools.isEmpty() || chance.percent(10)) {
@@ -289,6 +289,9 @@ final class AdminCommands {
         ResourceState state =
                 chance.percent(92) ? ResourceState.ENABLED : chance.oneOf(List.of(ResourceState.values()));
         ResourceLimit limit = new ResourceLimit(chance.oneOf(List.of(0, 0, 0, 1, 3, 6)), overLimit());
+        // Derived, since another random number would shift the histories in which CompletenessTest meets rare cases.
+        boolean hasDevices = view.featureLevel().covers(FeatureLevel.CLIENT_DEVICES);
+        ClientDevices devices = new ClientDevices(hasDevices && pools.size() == 2, hasDevices && pools.size() > 1);
         return new ResourceSettings(
                 "",
                 state,
@@ -302,7 +305,7 @@ final class AdminCommands {
                 new LabelChoices(chance).policy(),
                 chance.percent(3) ? Optional.of(new Icon("mail")) : Optional.empty(),
                 chance.percent(3) ? List.of(Transfer.FILES_FROM_HOST) : List.of(),
-                new ClientDevices(chance.percent(2), chance.percent(2)));
+                devices);
     }
 
     private List<Route> routes() {
