@@ -128,6 +128,8 @@ export async function workOnATablet(page, user) {
     await awaitTerminal(page);
   });
   await step("the touch keyboard types text, with its corrections", async () => {
+    // A tablet has no mouse, which would give the focus back to the screen when the menu above it closes.
+    await page.mouse.move(0, 0);
     await page.getByRole("button", { name: "Show the keyboard" }).tap();
     await page.keyboard.insertText("echo 'Tea & caek");
     await page.keyboard.press("Backspace");

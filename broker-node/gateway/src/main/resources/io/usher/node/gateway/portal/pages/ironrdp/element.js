@@ -56,9 +56,12 @@ export function focusScreen() {
   view.focus();
 }
 
-/** A hidden screen cannot take the focus, and the client shows it only after the task in which it has connected. */
+/**
+ * A hidden screen cannot take the focus, and the client shows it only after the task in which it has connected. A touch
+ * keyboard would close if its field lost the focus.
+ */
 export function focusNewScreen() {
-  setTimeout(focusScreen);
+  setTimeout(() => document.activeElement?.matches("textarea") || focusScreen());
 }
 
 export function hasFocus() {
