@@ -64,7 +64,7 @@ class TabStories {
                 "#!/bin/sh\nuntil test -e loaded; do sleep 0.2; done\nexec xterm\n");
         site.host().type("chmod 755 /usr/local/bin/ledger");
         site.usher("resource create ledger --display-name Ledger --command-line ledger --pool office");
-        site.afterStory(() -> site.usher("resource delete ledger"));
+        site.afterStory(() -> site.usher("resource delete ledger --yes"));
 
         runAs(site.newUser(), "tab-lock.mjs");
     }
