@@ -15,7 +15,8 @@
   <description>Assembles server, agent, gateway, CLI and installer into the program usher and its installation.</description>
 
   <properties>
-    <test.forks>${test.waiting.forks}</test.forks>
+    <!-- Some of these tests wait for brokers, but most keep a core busy, and each process has to warm up. -->
+    <test.forks>1.5C</test.forks>
   </properties>
 
   <dependencies>

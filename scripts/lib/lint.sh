@@ -24,7 +24,7 @@ await_linters() {
 }
 
 # The quick run leaves out the tests of the session helper, and the format of files that are as they are upstream.
-# What has no timeouts runs at a low priority, because the whole build waits for its first modules.
+# What has no timeouts runs at the lowest priority, and so in the gaps that the build leaves.
 lint() {
   local status=0 shell_files base python_check=(scripts/check-python) format_check=(spotless:check)
   if [[ "$1" == quick ]]; then
@@ -35,9 +35,9 @@ lint() {
   "${python_check[@]}" || status=1
   mapfile -t shell_files < <(grep -rlE --exclude-dir={node_modules,target,docs,java,resources} \
     '^#!.*sh$|^# shellcheck shell=' scripts .ci broker-node integration-tests)
-  nice shellcheck --external-sources "${shell_files[@]}" || status=1
-  nice scripts/check-js || status=1
-  nice mvn --batch-mode --no-transfer-progress --fail-at-end "${format_check[@]}" || status=1
+  nice -n 19 shellcheck --external-sources "${shell_files[@]}" || status=1
+  nice -n 19 scripts/check-js || status=1
+  nice -n 19 mvn --batch-mode --no-transfer-progress --fail-at-end "${format_check[@]}" || status=1
   return "$status"
 }
 
