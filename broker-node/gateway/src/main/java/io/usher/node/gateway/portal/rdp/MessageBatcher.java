@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Joins the bytes that are read in one turn of the event loop into one message. xrdp sends a file in TLS records of
- * 1,600 bytes, and a browser spends more time on each WebSocket message than on its content. Never waits for more data,
- * so it adds no latency. Runs on the event loop.
+ * Joins the slow-path packets that are read in one turn of the event loop into one message. xrdp sends a file in TLS
+ * records of 1,600 bytes, and a browser spends more time on each WebSocket message than on its content. Never waits for
+ * more data, so it adds no latency. Runs on the event loop.
  */
 final class MessageBatcher {
     static final int FULL_BYTES = 48 * 1024;
@@ -22,6 +22,12 @@ final class MessageBatcher {
     }
 
     void add(Buffer bytes) {
+        if (bytes.length() == 0 || !PacketSplitter.isTpkt(bytes)) {
+            // The page measures the line by the time from a frame's first message to its last: see frame-acks.js.
+            flush();
+            send.accept(bytes);
+            return;
+        }
         if (pending.length() == 0) {
             afterThisTurn.execute(this::flush);
         }

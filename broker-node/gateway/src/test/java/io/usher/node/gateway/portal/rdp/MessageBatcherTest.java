@@ -8,29 +8,39 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MessageBatcherTest {
+    /** The first byte of a slow-path packet. */
+    private static final String SLOW = "\3";
+
     private final List<Runnable> tasks = new ArrayList<>();
     private final List<String> sent = new ArrayList<>();
     private final MessageBatcher batcher = new MessageBatcher(tasks::add, message -> sent.add(message.toString()));
 
     @Test
     void sendsOneMessageForEachTurnOfTheEventLoop() {
-        read("a", "b");
+        read(SLOW + "a", SLOW + "b");
         endTurn();
-        read("c");
+        read(SLOW + "c");
         endTurn();
 
-        assertThat(sent).containsExactly("ab", "c");
+        assertThat(sent).containsExactly(SLOW + "a" + SLOW + "b", SLOW + "c");
     }
 
     @Test
     void sendsAFullMessageAtOnceAndNeverAnEmptyOne() {
-        String half = "x".repeat(MessageBatcher.FULL_BYTES / 2);
+        String half = SLOW.repeat(MessageBatcher.FULL_BYTES / 2);
 
-        read(half, half, "y");
+        read(half, half, SLOW);
         assertThat(sent).containsExactly(half + half);
 
         endTurn();
-        assertThat(sent).containsExactly(half + half, "y");
+        assertThat(sent).containsExactly(half + half, SLOW);
+    }
+
+    @Test
+    void sendsThePartsOfAPictureOneByOneAndInOrder() {
+        read(SLOW, "begin", "bits");
+
+        assertThat(sent).containsExactly(SLOW, "begin", "bits");
     }
 
     private void read(String... records) {
