@@ -126,7 +126,14 @@ class FollowedSettingsTest {
         try {
             site.broker.usher("site config set --skip-test sign-in.directory.servers=ldaps://127.0.0.1:"
                     + added.getListenPort() + "," + site.directoryUrl());
-            await().atMost(MemorySite.LIMIT).until(() -> post("sign-in", VERA).statusCode() == 401);
+            await().atMost(MemorySite.LIMIT).until(() -> {
+                // A user's oldest sign-ins end when there are too many, so the test goes on with the latest.
+                var answer = post("sign-in", VERA);
+                if (answer.statusCode() == 200) {
+                    cookie = PortalFixture.cookie(answer, "usher");
+                }
+                return answer.statusCode() == 401;
+            });
 
             site.broker.elapse(Duration.ofMinutes(6));
             await().atMost(MemorySite.LIMIT).untilAsserted(() -> {
