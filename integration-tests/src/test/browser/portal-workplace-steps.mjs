@@ -127,10 +127,15 @@ export async function workOnATablet(page, user) {
     await until("it has twice the size", async () => await desktopSize(page) === "2560x1520");
     await awaitTerminal(page);
   });
-  await step("the touch keyboard types text, with its corrections", async () => {
+  await step("the touch keyboard stays open when the tablet is turned, and types text with its corrections", async () => {
     // A tablet has no mouse, which would give the focus back to the screen when the menu above it closes.
     await page.mouse.move(0, 0);
     await page.getByRole("button", { name: "Show the keyboard" }).tap();
+    await page.setViewportSize({ width: 800, height: 1280 });
+    await until("the desktop is upright", async () => await desktopSize(page) === "1600x2480");
+    await page.locator("#still").waitFor({ state: "hidden" });
+    await awaitTerminal(page);
+    assert.equal(await page.evaluate(() => document.activeElement.id), "typed");
     await page.keyboard.insertText("echo 'Tea & caek");
     await page.keyboard.press("Backspace");
     await page.keyboard.press("Backspace");
