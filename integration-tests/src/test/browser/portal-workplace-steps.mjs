@@ -127,7 +127,7 @@ export async function workOnATablet(page, user) {
     await until("it has twice the size", async () => await desktopSize(page) === "2560x1520");
     await awaitTerminal(page);
   });
-  await step("the touch keyboard stays open when the tablet is turned, and types text with its corrections", async () => {
+  await step("the touch keyboard stays open when the tablet is turned, and types with corrections", async () => {
     // A tablet has no mouse, which would give the focus back to the screen when the menu above it closes.
     await page.mouse.move(0, 0);
     await page.getByRole("button", { name: "Show the keyboard" }).tap();
