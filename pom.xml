@@ -136,8 +136,8 @@
     <!-- -Darchive.skip: no class archive, without which commands start more slowly. -->
     <archive.skip>false</archive.skip>
 
-    <!-- JVM options of the tests, those of a command; a module may add its own through argLine. -->
-    <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.transport.noNative=true</test.jvm.options>
+    <!-- JVM options of the tests: those of a command, and huge pages. A module may add its own through argLine. -->
+    <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dio.netty.transport.noNative=true</test.jvm.options>
     <argLine>${test.jvm.options}</argLine>
     <!-- Another JDK runs the same compiled tests: -Dtest.jvm=/usr/lib/jvm/…/bin/java -->
     <test.jvm>${java.home}/bin/java</test.jvm>
@@ -145,6 +145,8 @@
     <test.forks>1C</test.forks>
     <!-- The same in the modules whose tests run brokers, and so spend much of their time waiting. -->
     <test.waiting.forks>2.5C</test.waiting.forks>
+    <!-- -Dtest.deferred: the two modules with the longest tests skip them, since scripts/test runs them later. -->
+    <test.deferred>false</test.deferred>
     <!-- Seconds after which a process of unit tests is considered hung and is killed. -->
     <test.timeout>1800</test.timeout>
     <!-- The JUnit tags of tests that need scripts/test, which selects tests by the budget table instead. -->

@@ -139,6 +139,7 @@
         <configuration>
           <!-- So that the transcripts, which take longest in the quick run, start early. -->
           <runOrder>alphabetical</runOrder>
+          <skip>${test.deferred}</skip>
         </configuration>
       </plugin>
       <plugin>

@@ -41,6 +41,24 @@ build() {
   maven --threads 2 -Dspotless.check.skip -DskipITs '-P!native-sockets' "$@" install
 }
 
+# The same as build. Maven tests a module before it builds those that depend on it, and either step alone leaves a core
+# idle. So the last two modules are built while the server is tested.
+build_overlapping() {
+  local status=0 server_tests server_log=.usher/server-tests.log
+  build -Dtest.deferred --projects '!broker-node,!integration-tests' "$@" || status=1
+  is_built || return
+  : >"$server_log"
+  log="$server_log" maven --projects broker-node/server "$@" surefire:test &
+  server_tests=$!
+  # The server's tests have timeouts, and so come first.
+  (renice 5 "$BASHPID" >/dev/null; build -Dtest.deferred --projects broker-node,integration-tests "$@") || status=1
+  wait "$server_tests" || status=1
+  is_built || return
+  cat "$server_log" >>"$log"
+  maven --projects broker-node "$@" surefire:test || status=1
+  return "$status"
+}
+
 # Whether the last build reached its end, although tests may have failed.
 is_built() {
   [[ "$(grep --text -E '^\[INFO\] BUILD ' "$log" | tail -n 1)" == *SUCCESS ]]
