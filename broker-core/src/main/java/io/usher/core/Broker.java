@@ -10,7 +10,6 @@ import io.usher.core.command.SetLogTime;
 import io.usher.core.decide.ActionSettlement;
 import io.usher.core.decide.Deciders;
 import io.usher.core.decide.common.Ruling;
-import io.usher.core.model.StoredNames;
 import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
@@ -22,7 +21,6 @@ import io.usher.core.state.audit.AuditWriter;
 import io.usher.core.state.digest.StateDigest;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * The state machine: the same commands in the same order give the same state and the same replies, on every broker. Not
@@ -49,7 +47,8 @@ public final class Broker {
 
     /**
      * Executes one command: clamps its time, looks for a remembered answer, decides, writes the events, and remembers
-     * the answer.
+     * the answer. Only the first command of a log entry has the entry's stamp. Each later one has the time of the
+     * outcome before it, since a command may set log time back.
      *
      * @throws Fault when an invariant is broken; the state must not be used any more
      */
@@ -59,7 +58,7 @@ public final class Broker {
 
     /** The same, and shows a witness the outcome before it is written. */
     public Outcome apply(CommandContext proposed, Command command, Witness witness) {
-        CommandContext context = inLogTime(proposed);
+        CommandContext context = proposed.notBefore(view().now());
         // The fingerprint costs a hash, so it is computed only where it will be kept or compared.
         long payload = context.request().isPresent() ? digest.fingerprint(command, view().featureLevel()) : 0;
         Optional<RememberedAnswer> known = ledger.answerOf(context);
@@ -87,17 +86,6 @@ public final class Broker {
         audit.forEach(ledger::record);
         ledger.remember(context, payload, ruling.reply());
         return outcome;
-    }
-
-    /** The commands of an entry share its stamp, which is outdated once one of them has set log time. */
-    private CommandContext inLogTime(CommandContext proposed) {
-        long index = proposed.position().index();
-        Predicate<AuditEntry> isOfEntry = entry -> entry.position().index() == index;
-        boolean wasSet = view().security().latestAudit().filter(isOfEntry).isPresent()
-                && view().security().audit().stream()
-                        .filter(isOfEntry)
-                        .anyMatch(entry -> entry.command().equals(StoredNames.of(SetLogTime.class)));
-        return wasSet ? proposed.at(view().now()) : proposed.notBefore(view().now());
     }
 
     /** The view for queries, valid until the next command; see {@link BrokerView} for what may be kept. */

@@ -17,6 +17,7 @@ import io.usher.core.event.Event.PoolChanged;
 import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.event.Event.SeatCostLearned;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.decision.Decision;
 import io.usher.core.model.host.HostId;
@@ -116,6 +117,11 @@ public final class PolicyReplay {
         other.ifPresent(ruling -> takeTurns(events, ruling.events()));
         write(context, command, events);
         return other.flatMap(ruling -> compare(command, outcome, ruling));
+    }
+
+    /** Log time after the latest command. */
+    public LogTime now() {
+        return recorded.view().now();
     }
 
     /** Digest of the state to which the log leads. */

@@ -12,6 +12,7 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.event.Event;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.counts.HostCounts;
@@ -48,8 +49,10 @@ final class ReplayedSite {
 
     /** Applies the next command of the log. */
     Step apply(CommittedCommand next) {
-        Outcome outcome = core.apply(
-                new CommandContext(next.position(), next.stamped(), next.request(), next.origin()), next.command());
+        LogTime time =
+                next.position().ordinal() == 0 ? next.stamped() : core.view().now();
+        Outcome outcome =
+                core.apply(new CommandContext(next.position(), time, next.request(), next.origin()), next.command());
         List<ObservedChange> changes = outcome.events().stream()
                 .filter(Event.SessionChanged.class::isInstance)
                 .map(event -> SessionMapping.changed((Event.SessionChanged) event))

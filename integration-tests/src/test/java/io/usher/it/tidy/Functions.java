@@ -3,6 +3,9 @@ package io.usher.it.tidy;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -30,7 +34,8 @@ final class Functions {
      *
      * @param file relative to the root of the tree
      * @param line where it starts, from 1
-     * @param lines from its first line to its last, both counted, without its comment
+     * @param lines from its first line to its last, both counted, without its comment. A function that returns a switch
+     *     is a table, so only its longest arm counts
      */
     record Function(Path file, long line, String name, int parameters, long lines) {
         boolean isConstructor() {
@@ -82,9 +87,25 @@ final class Functions {
                         first,
                         method.getName().toString(),
                         method.getParameters().size(),
-                        last - first + 1));
+                        last - first + 1 - linesOfOtherArms(method)));
             }
             return super.visitMethod(method, found);
+        }
+
+        private long linesOfOtherArms(MethodTree method) {
+            List<? extends StatementTree> statements =
+                    method.getBody() == null ? List.of() : method.getBody().getStatements();
+            if (!statements.isEmpty()
+                    && statements.get(statements.size() - 1) instanceof ReturnTree last
+                    && last.getExpression() instanceof SwitchExpressionTree table) {
+                LongSummaryStatistics arms = table.getCases().stream()
+                        .mapToLong(arm -> lineAt(positions.getEndPosition(unit, arm))
+                                - lineAt(positions.getStartPosition(unit, arm))
+                                + 1)
+                        .summaryStatistics();
+                return arms.getSum() - arms.getMax();
+            }
+            return 0;
         }
 
         private boolean isConstructorOfRecord(MethodTree method) {

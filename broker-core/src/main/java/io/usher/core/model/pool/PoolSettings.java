@@ -52,8 +52,8 @@ public record PoolSettings(
             Duration.ofSeconds(30));
 
     public PoolSettings {
-        Range.require("ticket lifetime", ticketLifetime, MIN_TICKET_LIFETIME, MAX_TICKET_LIFETIME);
-        Range.require("minimum number of open hosts", minOpenHosts, 0, MAX_OPEN_HOSTS);
+        requireTicketLifetime(ticketLifetime);
+        requireMinOpenHosts(minOpenHosts);
         routes = Route.requireRoutes(routes);
         power = power.filter(policy -> !policy.equals(PowerPolicy.DEFAULTS));
     }
@@ -111,6 +111,18 @@ public record PoolSettings(
                 AutoscalePolicy.NONE,
                 DedicationPolicy.NONE,
                 routes);
+    }
+
+    /** Returns a valid ticket lifetime, and throws for any other. */
+    public static Duration requireTicketLifetime(Duration lifetime) {
+        Range.require("ticket lifetime", lifetime, MIN_TICKET_LIFETIME, MAX_TICKET_LIFETIME);
+        return lifetime;
+    }
+
+    /** Returns a valid minimum of open hosts, and throws for any other. */
+    public static int requireMinOpenHosts(int hosts) {
+        Range.require("minimum number of open hosts", hosts, 0, MAX_OPEN_HOSTS);
+        return hosts;
     }
 
     public PoolSettings withMethod(BalancingMethod other) {

@@ -37,7 +37,7 @@ public record SessionPolicy(
     public static final SessionPolicy ONE_PER_USER = new SessionPolicy(true, Optional.empty(), UserLimit.NONE);
 
     public SessionPolicy {
-        Range.require("prelaunch hold time", prelaunchHold, MIN_HOLD, MAX_HOLD);
+        requirePrelaunchHold(prelaunchHold);
         idleTimeout.ifPresent(SessionPolicy::requireIdleTimeout);
     }
 
@@ -54,6 +54,12 @@ public record SessionPolicy(
     /** A policy under which every application has a session of its own. */
     public SessionPolicy(boolean oneSessionPerUser, Optional<ReconnectMatch> reconnectMatch, UserLimit userLimit) {
         this(oneSessionPerUser, reconnectMatch, userLimit, false, DEFAULT_PRELAUNCH_HOLD);
+    }
+
+    /** Returns a valid hold time of prelaunched sessions, and throws for any other. */
+    public static Duration requirePrelaunchHold(Duration hold) {
+        Range.require("prelaunch hold time", hold, MIN_HOLD, MAX_HOLD);
+        return hold;
     }
 
     /** Returns a valid idle timeout, and throws for any other. */

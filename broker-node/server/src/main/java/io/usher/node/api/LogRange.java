@@ -3,6 +3,7 @@ package io.usher.node.api;
 import io.usher.core.PolicyReplay;
 import io.usher.core.command.CommandContext;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
@@ -80,8 +81,9 @@ final class LogRange {
     private void carryOut(long index, LogEntryCodec.Entry entry, boolean isCompared) {
         int ordinal = 0;
         for (Proposal proposal : entry.proposals()) {
-            CommandContext context = new CommandContext(
-                    new LogPosition(index, ordinal++), entry.time(), proposal.request(), proposal.origin());
+            LogTime time = ordinal == 0 ? entry.time() : rerun.now();
+            CommandContext context =
+                    new CommandContext(new LogPosition(index, ordinal++), time, proposal.request(), proposal.origin());
             if (isCompared) {
                 report.setCommands(report.getCommands() + 1);
                 rerun.next(context, proposal.command()).ifPresent(this::count);

@@ -46,10 +46,18 @@ final class SettingsDispatcher {
     Optional<StatusRuntimeException> make(Change given) {
         Change change = alone(given);
         return switch (change.getRequestCase()) {
-            case CREATE_POOL, UPDATE_POOL, DELETE_POOL -> pool(change);
-            case CREATE_RESOURCE, UPDATE_RESOURCE, DELETE_RESOURCE -> resource(change);
-            case CREATE_FOLDER, UPDATE_FOLDER, DELETE_FOLDER -> folder(change);
-            case CREATE_SCHEDULE, UPDATE_SCHEDULE, DELETE_SCHEDULE -> schedule(change);
+            case CREATE_POOL -> answer(change.getCreatePool(), new PoolGrpc(calls)::createPool);
+            case UPDATE_POOL -> answer(change.getUpdatePool(), new PoolGrpc(calls)::updatePool);
+            case DELETE_POOL -> answer(change.getDeletePool(), new PoolGrpc(calls)::deletePool);
+            case CREATE_RESOURCE -> answer(change.getCreateResource(), new ResourceGrpc(calls)::createResource);
+            case UPDATE_RESOURCE -> answer(change.getUpdateResource(), new ResourceGrpc(calls)::updateResource);
+            case DELETE_RESOURCE -> answer(change.getDeleteResource(), new ResourceGrpc(calls)::deleteResource);
+            case CREATE_FOLDER -> answer(change.getCreateFolder(), new FolderGrpc(calls)::createFolder);
+            case UPDATE_FOLDER -> answer(change.getUpdateFolder(), new FolderGrpc(calls)::updateFolder);
+            case DELETE_FOLDER -> answer(change.getDeleteFolder(), new FolderGrpc(calls)::deleteFolder);
+            case CREATE_SCHEDULE -> answer(change.getCreateSchedule(), new ScheduleGrpc(calls)::createSchedule);
+            case UPDATE_SCHEDULE -> answer(change.getUpdateSchedule(), new ScheduleGrpc(calls)::updateSchedule);
+            case DELETE_SCHEDULE -> answer(change.getDeleteSchedule(), new ScheduleGrpc(calls)::deleteSchedule);
             case SET_NOTIFICATION_RULE ->
                 answer(change.getSetNotificationRule(), new NotificationGrpc(calls)::setNotificationRule);
             case DELETE_NOTIFICATION_RULE ->
@@ -90,42 +98,6 @@ final class SettingsDispatcher {
                                 update.command(
                                         found.value().getKey(), found.value().getValue()),
                                 "")));
-    }
-
-    private Optional<StatusRuntimeException> pool(Change change) {
-        PoolGrpc pools = new PoolGrpc(calls);
-        return change.hasCreatePool()
-                ? answer(change.getCreatePool(), pools::createPool)
-                : change.hasUpdatePool()
-                        ? answer(change.getUpdatePool(), pools::updatePool)
-                        : answer(change.getDeletePool(), pools::deletePool);
-    }
-
-    private Optional<StatusRuntimeException> resource(Change change) {
-        ResourceGrpc resources = new ResourceGrpc(calls);
-        return change.hasCreateResource()
-                ? answer(change.getCreateResource(), resources::createResource)
-                : change.hasUpdateResource()
-                        ? answer(change.getUpdateResource(), resources::updateResource)
-                        : answer(change.getDeleteResource(), resources::deleteResource);
-    }
-
-    private Optional<StatusRuntimeException> folder(Change change) {
-        FolderGrpc folders = new FolderGrpc(calls);
-        return change.hasCreateFolder()
-                ? answer(change.getCreateFolder(), folders::createFolder)
-                : change.hasUpdateFolder()
-                        ? answer(change.getUpdateFolder(), folders::updateFolder)
-                        : answer(change.getDeleteFolder(), folders::deleteFolder);
-    }
-
-    private Optional<StatusRuntimeException> schedule(Change change) {
-        ScheduleGrpc schedules = new ScheduleGrpc(calls);
-        return change.hasCreateSchedule()
-                ? answer(change.getCreateSchedule(), schedules::createSchedule)
-                : change.hasUpdateSchedule()
-                        ? answer(change.getUpdateSchedule(), schedules::updateSchedule)
-                        : answer(change.getDeleteSchedule(), schedules::deleteSchedule);
     }
 
     private static <Q, R> Optional<StatusRuntimeException> answer(Q request, BiConsumer<Q, StreamObserver<R>> service) {

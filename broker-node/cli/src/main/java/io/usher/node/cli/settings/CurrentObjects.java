@@ -56,22 +56,39 @@ final class CurrentObjects {
                 List.of(broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
                         .getSite());
             case BRANDING -> List.of(branding(broker));
-            case FOLDERS -> {
-                var all = ListFoldersRequest.getDefaultInstance();
-                yield pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), all)
+            case FOLDERS ->
+                pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), ListFoldersRequest.getDefaultInstance())
                         .getFoldersList();
-            }
-            case POOLS -> {
-                var all = ListPoolsRequest.getDefaultInstance();
-                yield pages.read(broker, PoolServiceGrpc.getListPoolsMethod(), all)
+            case POOLS ->
+                pages.read(broker, PoolServiceGrpc.getListPoolsMethod(), ListPoolsRequest.getDefaultInstance())
                         .getPoolsList();
-            }
-            case RESOURCES -> {
-                var all = ListResourcesRequest.getDefaultInstance();
-                yield pages.read(broker, ResourceServiceGrpc.getListResourcesMethod(), all)
+            case RESOURCES ->
+                pages.read(
+                                broker,
+                                ResourceServiceGrpc.getListResourcesMethod(),
+                                ListResourcesRequest.getDefaultInstance())
                         .getResourcesList();
-            }
-            case SCHEDULES, NOTIFICATIONS, ROLES, HOSTS -> others(kind, broker, pages);
+            case SCHEDULES ->
+                pages.read(
+                                broker,
+                                ScheduleServiceGrpc.getListSchedulesMethod(),
+                                ListSchedulesRequest.getDefaultInstance())
+                        .getSchedulesList();
+            case NOTIFICATIONS ->
+                pages.read(
+                                broker,
+                                NotificationServiceGrpc.getListNotificationRulesMethod(),
+                                ListNotificationRulesRequest.getDefaultInstance())
+                        .getRulesList();
+            case ROLES ->
+                pages.read(
+                                broker,
+                                RoleServiceGrpc.getListRoleGrantsMethod(),
+                                ListRoleGrantsRequest.getDefaultInstance())
+                        .getGrantsList();
+            case HOSTS ->
+                pages.read(broker, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
+                        .getHostsList();
         };
     }
 
@@ -86,25 +103,5 @@ final class CurrentObjects {
             }
             return NO_BRANDING;
         }
-    }
-
-    private static List<? extends Message> others(SettingsKind kind, BrokerClient broker, PageReader pages) {
-        if (kind == SettingsKind.SCHEDULES) {
-            var all = ListSchedulesRequest.getDefaultInstance();
-            return pages.read(broker, ScheduleServiceGrpc.getListSchedulesMethod(), all)
-                    .getSchedulesList();
-        }
-        if (kind == SettingsKind.NOTIFICATIONS) {
-            var all = ListNotificationRulesRequest.getDefaultInstance();
-            return pages.read(broker, NotificationServiceGrpc.getListNotificationRulesMethod(), all)
-                    .getRulesList();
-        }
-        if (kind == SettingsKind.ROLES) {
-            var all = ListRoleGrantsRequest.getDefaultInstance();
-            return pages.read(broker, RoleServiceGrpc.getListRoleGrantsMethod(), all)
-                    .getGrantsList();
-        }
-        return pages.read(broker, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
-                .getHostsList();
     }
 }

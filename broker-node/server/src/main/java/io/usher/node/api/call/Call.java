@@ -55,7 +55,7 @@ public final class Call {
         return () -> passedOn.or(() -> caller.origin(headers.brokerId()));
     }
 
-    /** Wraps a task so that it runs on behalf of the same caller after the call. */
+    /** Returns the same call with another deadline. */
     public Call until(Deadline other) {
         return new Call(broker, headers, other, origin);
     }

@@ -71,19 +71,18 @@ public final class PoolMapping {
         return () -> new Contents(description.get(), settings.get());
     }
 
-    /** Each limit is checked by the core's own record, one field at a time. */
     private static Supplier<PoolSettings> settings(FieldChecks checks, io.usher.proto.v1.Pool pool) {
         Supplier<BalancingMethod> method = checks.check("pool.method", () -> method(pool.getMethod()));
         Supplier<Counters> counters = CounterMapping.counters(checks, pool);
         Supplier<HostPolicy> hosts = hosts(checks, pool);
-        Supplier<Duration> lifetime = checks.check("pool.ticket_lifetime", () -> {
-            Duration value =
-                    pool.hasTicketLifetime() ? Times.duration(pool.getTicketLifetime()) : DEFAULTS.ticketLifetime();
-            return lasting(value).ticketLifetime();
-        });
+        Supplier<Duration> lifetime = checks.check(
+                "pool.ticket_lifetime",
+                () -> pool.hasTicketLifetime()
+                        ? PoolSettings.requireTicketLifetime(Times.duration(pool.getTicketLifetime()))
+                        : DEFAULTS.ticketLifetime());
         Supplier<SessionPolicy> sessions = sessions(checks, pool);
-        Supplier<Integer> open = checks.check(
-                "pool.min_open_hosts", () -> leaving(pool.getMinOpenHosts()).minOpenHosts());
+        Supplier<Integer> open =
+                checks.check("pool.min_open_hosts", () -> PoolSettings.requireMinOpenHosts(pool.getMinOpenHosts()));
         Supplier<List<Route>> routes = RouteMapping.routes(checks, "pool.routes", pool.getRoutesList());
         Supplier<AutoscalePolicy> autoscale = ScalingMapping.policy(checks, pool);
         Supplier<DedicationPolicy> dedication = BindingMapping.policy(checks, pool);
@@ -111,10 +110,9 @@ public final class PoolMapping {
                 LimitMapping.userLimit(checks, "pool", pool.getUserSessionLimit(), pool.getOverUserSessionLimit());
         Supplier<Duration> hold = checks.check(
                 "pool.prelaunch_hold",
-                () -> holding(
-                        pool.hasPrelaunchHold()
-                                ? Times.duration(pool.getPrelaunchHold())
-                                : SessionPolicy.DEFAULT_PRELAUNCH_HOLD));
+                () -> pool.hasPrelaunchHold()
+                        ? SessionPolicy.requirePrelaunchHold(Times.duration(pool.getPrelaunchHold()))
+                        : SessionPolicy.DEFAULT_PRELAUNCH_HOLD);
         Supplier<Optional<Duration>> idle = checks.check(
                 "pool.idle_timeout",
                 () -> HostPolicyMapping.given(pool.hasIdleTimeout(), pool.getIdleTimeout())
@@ -122,11 +120,6 @@ public final class PoolMapping {
                         .map(SessionPolicy::requireIdleTimeout));
         return () -> new SessionPolicy(
                 oneSession, match.get(), limit.get(), pool.getSessionSharing(), hold.get(), idle.get());
-    }
-
-    /** The limit is checked by the core's own record. */
-    private static Duration holding(Duration time) {
-        return new SessionPolicy(false, Optional.empty(), UserLimit.NONE, false, time).prelaunchHold();
     }
 
     private static Supplier<HostPolicy> hosts(FieldChecks checks, io.usher.proto.v1.Pool pool) {
@@ -141,22 +134,6 @@ public final class PoolMapping {
                 HostPolicyMapping.given(pool.hasLingerTimeout(), pool.getLingerTimeout()),
                 HostPolicyMapping.given(pool.hasDisconnectedTimeout(), pool.getDisconnectedTimeout()));
         return () -> new HostPolicy(weight.get(), seats.get(), pending.get(), timeouts.get());
-    }
-
-    private static PoolSettings leaving(int openHosts) {
-        return new PoolSettings(
-                DEFAULTS.method(),
-                DEFAULTS.counters(),
-                DEFAULTS.sessions(),
-                DEFAULTS.hosts(),
-                DEFAULTS.ticketLifetime(),
-                openHosts,
-                List.of());
-    }
-
-    private static PoolSettings lasting(Duration lifetime) {
-        return new PoolSettings(
-                DEFAULTS.method(), DEFAULTS.counters(), DEFAULTS.sessions(), DEFAULTS.hosts(), lifetime);
     }
 
     private static BalancingMethod method(io.usher.proto.v1.BalancingMethod method) {

@@ -4,6 +4,7 @@ import io.usher.core.Broker;
 import io.usher.core.Outcome;
 import io.usher.core.command.CommandContext;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
@@ -83,11 +84,11 @@ public final class Replica {
         lock.writeLock().lock();
         try {
             requireNext(entryPosition);
-            int ordinal = 0;
             for (Proposal proposal : entry.proposals()) {
-                LogPosition at = new LogPosition(entryPosition.index(), ordinal++);
+                LogPosition at = new LogPosition(entryPosition.index(), outcomes.size());
+                LogTime time = outcomes.isEmpty() ? entry.time() : broker.view().now();
                 outcomes.add(broker.apply(
-                        new CommandContext(at, entry.time(), proposal.request(), proposal.origin()),
+                        new CommandContext(at, time, proposal.request(), proposal.origin()),
                         proposal.command(),
                         observer));
             }

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.core.Outcome;
+import io.usher.core.command.Command;
 import io.usher.core.command.ExpireLeases;
+import io.usher.core.command.FoundSite;
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.state.digest.StateDigest;
 import io.usher.node.replication.OutcomeListener;
 import io.usher.node.replication.codec.LogEntryCodec;
@@ -14,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplicaTest {
@@ -41,6 +49,24 @@ class ReplicaTest {
         assertThat(StateDigest.of(asked.join().image()))
                 .isEqualTo(StateDigest.of(other.capture().image()))
                 .isNotEqualTo(StateDigest.of(replica.capture().image()));
+    }
+
+    @Test
+    void theStampOfAnEntryDoesNotUndoACorrectionOfLogTimeInIt() {
+        List<Proposal> proposals = Stream.<Command>of(
+                        new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS),
+                        new RaiseFeatureLevel(FeatureLevel.highest()),
+                        new SetLogTime(new LogTime(1_000)),
+                        new ExpireLeases(1))
+                .map(command -> new Proposal(Optional.empty(), command))
+                .toList();
+
+        List<Outcome> outcomes =
+                replica.apply(new Replica.Position(1, 1), new LogEntryCodec.Entry(new LogTime(9_000), proposals));
+
+        assertThat(outcomes)
+                .extracting(outcome -> outcome.time().epochMillis())
+                .containsExactly(9_000L, 9_000L, 1_000L, 1_000L);
     }
 
     @Test
