@@ -48,13 +48,15 @@ class ModuleRules {
                     "factor",
                     "feed",
                     "founding",
+                    "history",
                     "http",
                     "notice",
                     "offline",
                     "peer",
                     "power",
                     "primary",
-                    "replication"))
+                    "replication",
+                    "rotation"))
             .layer("agent")
             .definedBy(packages("agent"))
             .layer("gateway")

@@ -12,7 +12,6 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.condition.ConditionList;
 import io.usher.node.api.condition.ReportedConditions;
 import io.usher.node.api.condition.StateConditions;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.gateway.SharedAddressStatus;
@@ -32,6 +31,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicaStatus;
 import io.usher.node.telemetry.BuildVersion;
+import io.usher.node.wire.CallFailures;
 import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
@@ -266,7 +266,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                                 .setBroker(broker.value())
                                 .setApiAddress(addresses.api())
                                 .setPeerAddress(addresses.raft())
-                                .setError(StatusMapping.plainText(failure))
+                                .setError(CallFailures.plainText(failure))
                                 .build())
                         .toCompletableFuture()));
         return asked;

@@ -7,7 +7,6 @@ import io.usher.node.api.BackupGrpc;
 import io.usher.node.api.backup.BackupStarts;
 import io.usher.node.api.backup.BackupStatuses;
 import io.usher.node.api.call.Calls;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.backup.BackupDirectory;
 import io.usher.node.backup.BackupSchedule;
 import io.usher.node.backup.BackupWriter;
@@ -22,6 +21,7 @@ import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.siteconfig.section.BackupSection;
+import io.usher.node.wire.CallFailures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,7 +109,7 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
             try {
                 return read.toCompletableFuture().join();
             } catch (CompletionException e) {
-                throw new IOException("cannot read the site's state: " + StatusMapping.plainText(e), e);
+                throw new IOException("cannot read the site's state: " + CallFailures.plainText(e), e);
             }
         }
     }

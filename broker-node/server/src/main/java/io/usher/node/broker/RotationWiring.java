@@ -3,13 +3,13 @@ package io.usher.node.broker;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.authority.CertificateAuthorityGrpc;
-import io.usher.node.api.authority.LocalRotation;
-import io.usher.node.api.authority.RotationDriver;
 import io.usher.node.api.call.Calls;
 import io.usher.node.peer.AuthorityLink;
 import io.usher.node.peer.RotationLink;
 import io.usher.node.peer.RotationService;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.rotation.LocalRotation;
+import io.usher.node.rotation.RotationDriver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -35,7 +35,7 @@ final class RotationWiring {
         this.threads = threads;
         this.directory = parts.config().security().tlsDirectory().map(TlsDirectory::new);
         this.files = MoreExecutors.newSequentialExecutor(threads.disk());
-        this.local = directory.map(own -> new LocalRotation(calls, own, files));
+        this.local = directory.map(own -> new LocalRotation(parts.replication(), own, files));
         this.forPeers = new RotationService(local);
         this.brokers = new RotationLink(
                 new BrokerId(parts.config().brokerId()), forPeers, parts.replication()::members, parts.channels());
@@ -66,7 +66,7 @@ final class RotationWiring {
                         own, parts.config(), parts.replication()::members, new AuthorityLink(parts.channels()), files))
                 .ifPresent(keeper -> threads.repeat(CertificateKeeper.TICK, keeper::tick));
         local.map(own -> new RotationDriver(
-                        calls, own, brokers, parts.replication().control()::leading, hasCaughtUp))
+                        parts.replication(), own, brokers, parts.replication().control()::leading, hasCaughtUp))
                 .ifPresent(driver -> threads.repeat(RotationDriver.TICK, driver::tick));
     }
 }

@@ -5,8 +5,8 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.UserName;
 import io.usher.node.api.agent.BrokerAgents;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Peer;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.internal.v1.AskAgentRequest;
 import io.usher.proto.internal.v1.AskAgentResponse;
 import io.usher.proto.internal.v1.FindPasswordHostsRequest;
@@ -91,7 +91,7 @@ public record QuestionLink(Peer broker, PeerChannels channels) implements Broker
     }
 
     private <T> T instead(Throwable failure, T nothing) {
-        LOG.debug("the agents of broker {} were not asked: {}", broker.id(), StatusMapping.plainText(failure));
+        LOG.debug("the agents of broker {} were not asked: {}", broker.id(), CallFailures.plainText(failure));
         return nothing;
     }
 }

@@ -2,10 +2,10 @@ package io.usher.node.peer;
 
 import io.grpc.stub.StreamObserver;
 import io.usher.core.model.authority.RotationPhase;
-import io.usher.node.api.authority.BrokerProgress;
-import io.usher.node.api.authority.LocalRotation;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.pki.AuthorityCopy;
+import io.usher.node.rotation.BrokerProgress;
+import io.usher.node.rotation.LocalRotation;
 import io.usher.proto.internal.v1.CompletePhaseRequest;
 import io.usher.proto.internal.v1.CompletePhaseResponse;
 import io.usher.proto.internal.v1.RotationPhaseCode;

@@ -2,9 +2,7 @@ package io.usher.node.api;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
-import io.usher.node.api.authority.BrokerProgress;
 import io.usher.node.api.authority.CertificateAuthorityGrpc;
-import io.usher.node.api.authority.RotatingBrokers;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.enrollment.EnrollmentGrpc;
 import io.usher.node.api.enrollment.OwnSite;
@@ -13,6 +11,8 @@ import io.usher.node.api.gateway.SharedCertificates;
 import io.usher.node.pki.AuthorityCopy;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.rotation.BrokerProgress;
+import io.usher.node.rotation.RotatingBrokers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

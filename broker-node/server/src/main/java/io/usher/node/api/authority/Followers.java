@@ -16,6 +16,8 @@ import io.usher.node.api.call.Call;
 import io.usher.node.api.call.ClockCheck;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Freshness;
+import io.usher.node.rotation.ShownHolder;
+import io.usher.node.rotation.TrustedAuthorities;
 import io.usher.proto.v1.FollowRotationRequest;
 import io.usher.proto.v1.FollowRotationResponse;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** The site's own CAs: their status, and their rotation on every broker. */
+/** The calls about the site's own CAs: their status, and starting and following a rotation. */
 @NullMarked
 package io.usher.node.api.authority;
 

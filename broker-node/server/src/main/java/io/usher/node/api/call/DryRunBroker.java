@@ -7,7 +7,6 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -16,6 +15,7 @@ import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.Submission;
+import io.usher.node.wire.CallFailures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -37,7 +37,7 @@ record DryRunBroker(ReplicatedBroker site) implements ReplicatedBroker {
         return site.read(Freshness.LINEARIZABLE, submission.deadline(), view -> decide(view, submission))
                 .thenApply(found -> new Committed(found.applied(), found.time(), found.value()))
                 .exceptionally(failure -> {
-                    throw translate(StatusMapping.unwrap(failure));
+                    throw translate(CallFailures.unwrap(failure));
                 });
     }
 

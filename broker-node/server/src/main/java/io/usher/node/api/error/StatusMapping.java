@@ -6,7 +6,6 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
-import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -21,6 +20,7 @@ import io.usher.node.replication.GroupBusyException;
 import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
+import io.usher.node.wire.CallFailures;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.ErrorReason;
 import java.time.Duration;
@@ -34,8 +34,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,7 +77,7 @@ public final class StatusMapping {
 
     /** Returns the status for a failure. An unexpected one is logged under an incident id and reported as a fault. */
     public static StatusRuntimeException toStatus(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = CallFailures.unwrap(failure);
         if (cause instanceof ApiException expected) {
             return status(expected.reason(), expected.details(), List.of());
         }
@@ -212,43 +210,12 @@ public final class StatusMapping {
         call.close(status.getStatus(), trailers == null ? new Metadata() : trailers);
     }
 
-    /** Returns a short description of a failed call to another broker. */
-    public static String plainText(Throwable failure) {
-        Throwable cause = unwrap(failure);
-        if (cause instanceof StatusRuntimeException status) {
-            return shortened(plainText(status.getStatus()), MAX_TEXT);
-        }
-        return shortened(String.valueOf(cause.getMessage()), MAX_TEXT);
-    }
-
-    private static String plainText(Status status) {
-        String description = Objects.requireNonNullElse(status.getDescription(), "");
-        // The library's own "io exception" has no information; the system's message has.
-        String detail = description.startsWith("io exception") && status.getCause() != null
-                ? Sockets.errorMessage(status.getCause())
-                : description;
-        return switch (status.getCode()) {
-            case UNAVAILABLE -> "cannot be reached: " + detail;
-            case DEADLINE_EXCEEDED -> "did not answer in time";
-            default -> status.getCode() + ": " + detail;
-        };
-    }
-
-    public static Throwable unwrap(Throwable failure) {
-        Throwable cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
     /**
      * Whether a call was not served, or not answered, because there was no primary, the supposed primary cannot be
      * reached, or the connection still used a revoked certificate; the next connection uses the current one.
      */
     public static boolean isForWantOfAPrimary(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = CallFailures.unwrap(failure);
         if (cause instanceof ReplicationException replication) {
             return replication.meaning() == Meaning.NO_PRIMARY || replication.meaning() == Meaning.OUTCOME_UNKNOWN;
         }
@@ -259,7 +226,7 @@ public final class StatusMapping {
 
     /** Whether a call has certainly written nothing, because a part of the site could not serve it. */
     public static boolean isUnserved(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = CallFailures.unwrap(failure);
         if (cause instanceof ReplicationException replication) {
             return Set.of(Meaning.NO_PRIMARY, Meaning.NOT_READY, Meaning.OVERLOADED)
                     .contains(replication.meaning());
@@ -271,7 +238,7 @@ public final class StatusMapping {
 
     /** Whether a failed call may have been served nevertheless, as when its connection broke. */
     public static boolean mayBeDone(Throwable failure) {
-        Throwable cause = unwrap(failure);
+        Throwable cause = CallFailures.unwrap(failure);
         if (cause instanceof ReplicationException replication) {
             return replication.meaning() == Meaning.OUTCOME_UNKNOWN;
         }

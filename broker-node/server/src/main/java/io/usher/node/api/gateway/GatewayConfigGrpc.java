@@ -10,7 +10,6 @@ import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.siteconfig.ConfigHooks;
@@ -26,6 +25,7 @@ import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.siteconfig.section.SiteSections;
 import io.usher.node.siteconfig.section.WindowsSection;
+import io.usher.node.wire.CallFailures;
 import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GatewayTestJob;
@@ -166,7 +166,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
         }
         return store.open(config, section)
                 .thenApply(values -> opened.addAllValues(ConfigTexts.toProto(values.texts())))
-                .exceptionallyCompose(failure -> StatusMapping.unwrap(failure) instanceof SecretUnavailableException e
+                .exceptionallyCompose(failure -> CallFailures.unwrap(failure) instanceof SecretUnavailableException e
                         ? CompletableFuture.completedFuture(opened.setError(String.valueOf(e.getMessage())))
                         : CompletableFuture.failedFuture(failure));
     }

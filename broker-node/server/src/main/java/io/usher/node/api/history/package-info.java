@@ -1,4 +1,4 @@
-/** The recent sessions, load and logon time, which each broker samples into its own memory. */
+/** Serves the load history. */
 @NullMarked
 package io.usher.node.api.history;
 

@@ -5,7 +5,6 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.GroupControl;
@@ -14,6 +13,7 @@ import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.RemoveBrokerResponse;
 import java.util.Iterator;
 import java.util.List;
@@ -126,7 +126,7 @@ public final class BrokerRemoval {
     }
 
     private static Optional<GroupChangeException> refused(Throwable failure) {
-        if (StatusMapping.unwrap(failure) instanceof GroupChangeException refused) {
+        if (CallFailures.unwrap(failure) instanceof GroupChangeException refused) {
             return Optional.of(refused);
         }
         throw new CompletionException(failure);

@@ -11,6 +11,7 @@ import io.usher.node.replication.GroupBusyException;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
+import io.usher.node.wire.CallFailures;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -99,7 +100,7 @@ public final class PrimaryCalls {
     private <A> CompletionStage<A> again(
             Throwable failure, Supplier<CompletionStage<A>> serve, Deadline deadline, boolean mayBeDone) {
         boolean isForWantOfAPrimary = StatusMapping.isForWantOfAPrimary(failure);
-        boolean isBusy = StatusMapping.unwrap(failure) instanceof GroupBusyException;
+        boolean isBusy = CallFailures.unwrap(failure) instanceof GroupBusyException;
         boolean isThereTime = deadline.remaining().compareTo(BEFORE_ASKING_AGAIN.plus(TO_SAY_SO)) > 0;
         if (isThereTime && ((waitsForAPrimary && isForWantOfAPrimary) || isBusy)) {
             return RetryDelays.after(BEFORE_ASKING_AGAIN).thenCompose(waited -> attempt(serve, deadline, mayBeDone));

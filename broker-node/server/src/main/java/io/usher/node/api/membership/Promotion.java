@@ -8,13 +8,13 @@ import io.usher.core.model.broker.LeadCause;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;
 import io.usher.node.api.error.ApiException;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.mapping.BrokerMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.ReadResult;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.PromoteBrokerResponse;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class Promotion {
                 .thenCompose(ordered -> control.handOver(to))
                 .thenCompose(done -> answer(control.self()))
                 .exceptionally(failure -> {
-                    throw translate(StatusMapping.unwrap(failure));
+                    throw translate(CallFailures.unwrap(failure));
                 });
     }
 

@@ -3,9 +3,9 @@ package io.usher.node.api.membership;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.error.ApiException;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.Peer;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.BrokerStatus.Role;
 import io.usher.proto.v1.ErrorReason;
@@ -70,7 +70,7 @@ public final class Quorum {
         return RetryingProbe.ask(
                 deadline -> others.ask(broker, deadline)
                         .thenApply(status -> shortcoming(status, committed))
-                        .exceptionally(failure -> Optional.of(StatusMapping.plainText(failure))),
+                        .exceptionally(failure -> Optional.of(CallFailures.plainText(failure))),
                 Optional::isEmpty);
     }
 

@@ -2,7 +2,7 @@ package io.usher.node.api.membership;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.node.api.error.StatusMapping;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.UpgradeSiteResponse.BrokerLevel;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class SupportedLevels {
                 deadline -> others.ask(broker, deadline)
                         .exceptionally(failure -> BrokerStatus.newBuilder()
                                 .setBroker(broker.value())
-                                .setError(StatusMapping.plainText(failure))
+                                .setError(CallFailures.plainText(failure))
                                 .build()),
                 status -> status.getError().isEmpty());
     }

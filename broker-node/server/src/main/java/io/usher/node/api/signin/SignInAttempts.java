@@ -14,9 +14,9 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.RetryDelays;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.node.signin.AttemptLimits;
+import io.usher.node.wire.CallFailures;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class SignInAttempts {
                 .exceptionally(failure -> {
                     LOG.warn(
                             "failed sign-ins may be missing from the access record: {}",
-                            StatusMapping.plainText(failure));
+                            CallFailures.plainText(failure));
                     return null;
                 })
                 .thenCompose(written -> RetryDelays.after(BETWEEN_BATCHES));

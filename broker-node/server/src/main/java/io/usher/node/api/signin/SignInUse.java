@@ -8,8 +8,8 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInStatus;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Freshness;
+import io.usher.node.wire.CallFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +71,7 @@ public record SignInUse(Calls calls) {
                             "could not record {} of a sign-in of {}: {}",
                             step,
                             signIn.user(),
-                            StatusMapping.plainText(failure));
+                            CallFailures.plainText(failure));
                     return false;
                 });
     }

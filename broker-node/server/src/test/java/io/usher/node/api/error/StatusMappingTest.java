@@ -10,6 +10,7 @@ import io.usher.node.api.Errors;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.ErrorReason;
 import java.net.ConnectException;
 import java.util.Arrays;
@@ -91,9 +92,9 @@ class StatusMappingTest {
                 .withCause(new ConnectException(systemCall + "Connection refused: /127.0.0.1:7401"))
                 .asRuntimeException();
 
-        assertThat(StatusMapping.plainText(new CompletionException(refused)))
+        assertThat(CallFailures.plainText(new CompletionException(refused)))
                 .isEqualTo("cannot be reached: Connection refused: /127.0.0.1:7401");
-        assertThat(StatusMapping.plainText(Status.DEADLINE_EXCEEDED.asRuntimeException()))
+        assertThat(CallFailures.plainText(Status.DEADLINE_EXCEEDED.asRuntimeException()))
                 .isEqualTo("did not answer in time");
     }
 

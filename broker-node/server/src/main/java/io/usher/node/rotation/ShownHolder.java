@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import com.google.common.hash.Hashing;
 import io.usher.core.decide.authority.Holders;
@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** The holder that a certificate names, in the terms of an enrollment. */
-record ShownHolder(JoinPurpose purpose, String name, String keySha256) {
+public record ShownHolder(JoinPurpose purpose, String name, String keySha256) {
 
-    static ShownHolder of(Enrollment known) {
+    public static ShownHolder of(Enrollment known) {
         return new ShownHolder(known.purpose(), known.name(), known.keySha256().orElseThrow());
     }
 
     /** Empty for a subject that the site's CA does not issue to hosts, gateways or people. */
-    static Optional<ShownHolder> of(X509Certificate certificate) {
+    public static Optional<ShownHolder> of(X509Certificate certificate) {
         try {
             Holder holder = Holder.of(certificate);
             String key = Hashing.sha256()
@@ -44,7 +44,7 @@ record ShownHolder(JoinPurpose purpose, String name, String keySha256) {
         return reserved.equals(List.of(SiteAuthority.USERS)) ? Optional.of(JoinPurpose.USER) : Optional.empty();
     }
 
-    boolean isOneOf(Holders holders) {
+    public boolean isOneOf(Holders holders) {
         return holders.knows(purpose, name, keySha256);
     }
 }

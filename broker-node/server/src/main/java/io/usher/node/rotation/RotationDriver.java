@@ -1,21 +1,26 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.Command;
 import io.usher.core.command.ProposeAuthorities;
+import io.usher.core.command.Refusal;
 import io.usher.core.decide.authority.Holders;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.RequestId;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.call.Calls;
-import io.usher.node.api.error.StatusMapping;
+import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReplicatedBroker;
+import io.usher.node.replication.Submission;
+import io.usher.node.wire.CallFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +40,7 @@ public final class RotationDriver {
     private static final Duration TIME = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(RotationDriver.class);
 
-    private final Calls calls;
+    private final ReplicatedBroker log;
     private final LocalRotation local;
     private final RotatingBrokers brokers;
     private final BooleanSupplier isLeading;
@@ -45,12 +50,12 @@ public final class RotationDriver {
     private final AtomicReference<String> lastFailure = new AtomicReference<>("");
 
     public RotationDriver(
-            Calls calls,
+            ReplicatedBroker log,
             LocalRotation local,
             RotatingBrokers brokers,
             BooleanSupplier isLeading,
             BooleanSupplier hasCaughtUp) {
-        this.calls = calls;
+        this.log = log;
         this.local = local;
         this.brokers = brokers;
         this.isLeading = isLeading;
@@ -74,7 +79,7 @@ public final class RotationDriver {
     }
 
     private void report(Optional<Throwable> failure) {
-        String text = failure.map(StatusMapping::plainText).orElse("");
+        String text = failure.map(CallFailures::plainText).orElse("");
         if (!text.equals(lastFailure.getAndSet(text)) && failure.isPresent()) {
             LOG.warn("the CA rotation cannot go on for now: {}", text);
         }
@@ -93,8 +98,10 @@ public final class RotationDriver {
     }
 
     private CompletionStage<Void> step() {
-        return calls.open(TIME)
-                .read(Freshness.LINEARIZABLE, view -> Agreed.of(view, calls.logTime()))
+        return log.read(
+                        Freshness.LINEARIZABLE,
+                        Deadline.after(TIME),
+                        view -> Agreed.of(view, log.currentLogTime().orElse(view.now())))
                 .thenCompose(found -> found.value().map(this::step).orElseGet(RotationDriver::nothing));
     }
 
@@ -132,7 +139,13 @@ public final class RotationDriver {
     }
 
     private CompletionStage<Void> submit(Command command) {
-        return calls.open(TIME).submit(command, "").thenAccept(committed -> {});
+        RequestId request = new RequestId(UUID.randomUUID().toString());
+        return log.submit(new Submission(command, Optional.of(request), Deadline.after(TIME)))
+                .thenAccept(committed -> {
+                    if (committed.reply() instanceof Refusal refusal) {
+                        throw new IllegalStateException("the site refused the next step: " + refusal.reason());
+                    }
+                });
     }
 
     private static CompletionStage<Void> nothing() {

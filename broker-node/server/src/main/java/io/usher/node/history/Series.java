@@ -1,4 +1,4 @@
-package io.usher.node.api.history;
+package io.usher.node.history;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The peaks of each interval of the last day, in a ring of fixed size. Not thread-safe. */
-final class Series {
+public final class Series {
 
-    static final Duration RETENTION = Duration.ofDays(1);
+    public static final Duration RETENTION = Duration.ofDays(1);
 
     private static final int FIGURES = 4;
 
@@ -27,11 +27,11 @@ final class Series {
         Arrays.fill(peaks, Sample.UNKNOWN);
     }
 
-    Duration step() {
+    public Duration step() {
         return step;
     }
 
-    void add(Instant time, Sample sample) {
+    public void add(Instant time, Sample sample) {
         moveTo(time.getEpochSecond() / step.toSeconds());
         int[] figures = {sample.sessions(), sample.cpuPermille(), sample.memoryPermille(), sample.logonMillis()};
         int at = offset(latest);
@@ -51,7 +51,7 @@ final class Series {
     }
 
     /** Returns the peaks by the start of their interval. */
-    SortedMap<Instant, Sample> intervals() {
+    public SortedMap<Instant, Sample> intervals() {
         SortedMap<Instant, Sample> intervals = new TreeMap<>();
         for (long interval = latest - length + 1; interval <= latest; interval++) {
             int at = offset(interval);

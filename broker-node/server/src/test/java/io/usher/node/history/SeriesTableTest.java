@@ -1,6 +1,6 @@
-package io.usher.node.api.history;
+package io.usher.node.history;
 
-import static io.usher.node.api.history.Sample.UNKNOWN;
+import static io.usher.node.history.Sample.UNKNOWN;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;

@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import io.usher.node.pki.AuthorityBundle;
 import io.usher.node.pki.Purpose;
@@ -17,9 +17,10 @@ import java.util.List;
  *
  * @param issuerSha256 the CA that issues their certificates; empty while the broker has no keys
  */
-record TrustedAuthorities(List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
+public record TrustedAuthorities(
+        List<X509Certificate> forClients, List<X509Certificate> forBrokers, String issuerSha256) {
 
-    static TrustedAuthorities in(TlsDirectory directory) {
+    public static TrustedAuthorities in(TlsDirectory directory) {
         try {
             // Read first: the CAs that are read later then include it.
             String issuer = SiteAuthority.in(directory)
@@ -35,7 +36,7 @@ record TrustedAuthorities(List<X509Certificate> forClients, List<X509Certificate
     }
 
     /** Reads the file of the CAs that clients have to trust. */
-    static String text(TlsDirectory directory) {
+    public static String text(TlsDirectory directory) {
         try {
             return Files.readString(directory.authority(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
@@ -44,7 +45,7 @@ record TrustedAuthorities(List<X509Certificate> forClients, List<X509Certificate
     }
 
     /** Whether a verified certificate names one of the site's own CAs as its issuer. */
-    boolean haveIssued(X509Certificate certificate) {
+    public boolean haveIssued(X509Certificate certificate) {
         return Succession.areRelated(forClients.get(0).getSubjectX500Principal(), certificate.getIssuerX500Principal());
     }
 }

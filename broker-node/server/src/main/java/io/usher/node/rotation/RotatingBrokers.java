@@ -1,8 +1,8 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import io.usher.core.model.broker.BrokerId;
-import io.usher.node.api.error.StatusMapping;
 import io.usher.node.pki.AuthorityCopy;
+import io.usher.node.wire.CallFailures;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +24,7 @@ public interface RotatingBrokers {
         CompletionStage<SortedMap<BrokerId, BrokerProgress>> all = CompletableFuture.completedFuture(new TreeMap<>());
         for (BrokerId broker : members()) {
             CompletionStage<BrokerProgress> asked = complete(broker, Optional.empty())
-                    .exceptionally(failure -> BrokerProgress.failed(StatusMapping.plainText(failure)));
+                    .exceptionally(failure -> BrokerProgress.failed(CallFailures.plainText(failure)));
             all = all.thenCombine(asked, (found, progress) -> {
                 found.put(broker, progress);
                 return found;

@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;

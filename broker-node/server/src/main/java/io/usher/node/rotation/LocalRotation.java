@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.decide.authority.Holders;
@@ -6,14 +6,15 @@ import io.usher.core.model.authority.NewAuthorities;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.call.Calls;
 import io.usher.node.pki.AuthorityBundle;
 import io.usher.node.pki.AuthorityCopy;
 import io.usher.node.pki.RotationFiles;
 import io.usher.node.pki.RotationFiles.Fingerprints;
 import io.usher.node.pki.Succession;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public final class LocalRotation {
     private static final Duration TIME = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(LocalRotation.class);
 
-    private final Calls calls;
+    private final ReplicatedBroker log;
     private final TlsDirectory directory;
     private final Executor disk;
     private volatile ForgeryCheck forgeries = ForgeryCheck.NONE;
@@ -51,8 +52,8 @@ public final class LocalRotation {
      *
      * @param disk runs everything that writes to the directory, one task at a time
      */
-    public LocalRotation(Calls calls, TlsDirectory directory, Executor disk) {
-        this.calls = calls;
+    public LocalRotation(ReplicatedBroker log, TlsDirectory directory, Executor disk) {
+        this.log = log;
         this.directory = directory;
         this.disk = disk;
         this.isCurrent = !RotationFiles.isRotating(directory);
@@ -90,7 +91,7 @@ public final class LocalRotation {
      */
     CompletionStage<Boolean> look(BooleanSupplier hasCaughtUp) {
         boolean isCertain = hasCaughtUp.getAsBoolean();
-        return calls.open(TIME).read(Freshness.STALE, Agreed::of).thenCompose(found -> {
+        return log.read(Freshness.STALE, Deadline.after(TIME), Agreed::of).thenCompose(found -> {
             boolean isRotating = found.value().inProgress().isPresent();
             CompletionStage<Void> guarded = isRotating || forgeries.isActive()
                     ? CompletableFuture.runAsync(() -> guard(found.value()), disk)
@@ -116,7 +117,7 @@ public final class LocalRotation {
     }
 
     /** Whether the rotation in progress replaces one of the site's CAs. */
-    static boolean isOutgoing(Optional<Rotation> inProgress, X509Certificate authority) {
+    public static boolean isOutgoing(Optional<Rotation> inProgress, X509Certificate authority) {
         return inProgress.isPresent()
                 && inProgress
                         .flatMap(Rotation::authorities)
@@ -131,8 +132,7 @@ public final class LocalRotation {
      * @param keys from the primary; they count only if they are those that the log names
      */
     public CompletionStage<BrokerProgress> complete(Optional<AuthorityCopy> keys) {
-        return calls.open(TIME)
-                .read(Freshness.LINEARIZABLE, Agreed::of)
+        return log.read(Freshness.LINEARIZABLE, Deadline.after(TIME), Agreed::of)
                 .thenApplyAsync(found -> complete(found.value(), keys), disk);
     }
 
@@ -161,7 +161,7 @@ public final class LocalRotation {
     }
 
     /** The command that ends the present phase; empty until there are new CAs. */
-    static Optional<AdvanceRotation> completion(Rotation rotation) {
+    public static Optional<AdvanceRotation> completion(Rotation rotation) {
         return rotation.authorities().map(next -> new AdvanceRotation(next, rotation.phase()));
     }
 

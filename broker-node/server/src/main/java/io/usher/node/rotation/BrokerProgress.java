@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import io.usher.core.command.AdvanceRotation;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.usher.node.api.history;
+package io.usher.node.history;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The series of all objects of a kind. The more objects there are, the longer their intervals. Thread-safe. */
-final class SeriesTable<K> {
+public final class SeriesTable<K> {
 
     /** Of all series together; 8 MB. */
     private static final int MAX_INTERVALS = 500_000;
@@ -19,7 +19,7 @@ final class SeriesTable<K> {
     private final Map<K, Series> series = new HashMap<>();
 
     /** Adds a sample of each object, and forgets those that have none. */
-    synchronized void add(Instant time, Map<K, Sample> samples) {
+    public synchronized void add(Instant time, Map<K, Sample> samples) {
         series.keySet().retainAll(samples.keySet());
         Duration step = stepFor(samples.size());
         series.replaceAll((key, known) -> known.step().compareTo(step) < 0 ? known.copy(step) : known);
@@ -28,7 +28,7 @@ final class SeriesTable<K> {
     }
 
     /** Returns a copy; an empty series for an object that was not sampled yet. */
-    synchronized Series get(K key) {
+    public synchronized Series get(K key) {
         Series known = series.get(key);
         return known == null ? new Series(stepFor(series.size())) : known.copy(known.step());
     }

@@ -1,4 +1,4 @@
-package io.usher.node.api.authority;
+package io.usher.node.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,19 +11,18 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
-import io.usher.node.api.call.ApiSettings;
-import io.usher.node.api.call.Calls;
-import io.usher.node.api.call.Headers;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.pki.AuthorityCopy;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +47,6 @@ class RotationDriverTest {
 
     private final LocalReplicatedBroker log =
             new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
-    private final Calls calls = new Calls(log, new Headers(FIRST, () -> 1), ApiSettings.DEFAULTS);
     private final Map<BrokerId, LocalRotation> members = new TreeMap<>();
     private final Set<BrokerId> down = new HashSet<>();
 
@@ -80,7 +78,7 @@ class RotationDriverTest {
     }
 
     private void restart(BrokerId broker) {
-        members.put(broker, new LocalRotation(calls, directory(broker), Runnable::run));
+        members.put(broker, new LocalRotation(log, directory(broker), Runnable::run));
     }
 
     private LocalRotation local(BrokerId broker) {
@@ -102,13 +100,15 @@ class RotationDriverTest {
             }
         };
         for (int step = 0; step < steps; step++) {
-            new RotationDriver(calls, local(primary), brokers, () -> true, () -> true).tick();
+            new RotationDriver(log, local(primary), brokers, () -> true, () -> true).tick();
         }
     }
 
     private Rotation rotation() {
-        return calls.open()
-                .read(Freshness.STALE, view -> view.security().rotations().latest())
+        return log.read(
+                        Freshness.STALE,
+                        Deadline.after(Duration.ofSeconds(10)),
+                        view -> view.security().rotations().latest())
                 .toCompletableFuture()
                 .join()
                 .value()

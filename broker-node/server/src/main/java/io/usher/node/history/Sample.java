@@ -1,4 +1,4 @@
-package io.usher.node.api.history;
+package io.usher.node.history;
 
 import com.google.common.primitives.Ints;
 import io.usher.core.model.host.Host;
@@ -7,13 +7,13 @@ import java.util.Collection;
 import java.util.function.ToIntFunction;
 
 /** The figures of a host, a pool or the site. All but the sessions may be {@link #UNKNOWN}. */
-record Sample(int sessions, int cpuPermille, int memoryPermille, int logonMillis) {
+public record Sample(int sessions, int cpuPermille, int memoryPermille, int logonMillis) {
 
     /** Lower than every value, so that a maximum ignores it. */
-    static final int UNKNOWN = -1;
+    public static final int UNKNOWN = -1;
 
     /** A host that is lost or off keeps its last report in the state, which says nothing about the present. */
-    static Sample of(Host host, int sessions) {
+    public static Sample of(Host host, int sessions) {
         if (!host.isReady()) {
             return new Sample(sessions, UNKNOWN, UNKNOWN, UNKNOWN);
         }
@@ -28,7 +28,7 @@ record Sample(int sessions, int cpuPermille, int memoryPermille, int logonMillis
                 : new Sample(sessions, load.cpuPermille(), (int) (load.memoryRatio() / 1000), logon);
     }
 
-    static Sample ofAll(Collection<Sample> hosts) {
+    public static Sample ofAll(Collection<Sample> hosts) {
         return new Sample(
                 hosts.stream().mapToInt(Sample::sessions).sum(),
                 mean(hosts, Sample::cpuPermille),
