@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.BaseEncoding;
 import io.usher.client.SiteClient;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.factor.Totp;
 import io.usher.node.wire.ConnectionThreads;
 import io.usher.node.wire.SignInToken;
@@ -64,7 +64,7 @@ final class SecondFactorChecks {
     }
 
     void awaitKeyAt(String machine) throws IOException {
-        FactorKeyFiles keys = new FactorKeyFiles(site.machine(machine).root().resolve("var/lib/usher"));
+        SiteKeyFiles keys = new SiteKeyFiles(site.machine(machine).root().resolve("var/lib/usher"));
         await().atMost(Duration.ofMinutes(1)).until(() -> !keys.all().isEmpty());
     }
 

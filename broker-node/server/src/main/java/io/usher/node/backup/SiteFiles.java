@@ -3,7 +3,7 @@ package io.usher.node.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.google.protobuf.ByteString;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.files.ServiceDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ public record SiteFiles(Path root) {
     }
 
     public Path factorKeys() {
-        return root.resolve(STORAGE).resolve(FactorKeyFiles.DIRECTORY);
+        return root.resolve(STORAGE).resolve(SiteKeyFiles.DIRECTORY);
     }
 
     Path brokerKeys() {

@@ -41,18 +41,18 @@ import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.broker.config.ServerConfig;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.MissedArrivals;
 import io.usher.node.peer.AccessRecordService;
 import io.usher.node.peer.AuthorityService;
-import io.usher.node.peer.FactorKeyService;
 import io.usher.node.peer.MembershipService;
 import io.usher.node.peer.PeerChannels;
 import io.usher.node.peer.PeerServer;
 import io.usher.node.peer.PeerStatuses;
 import io.usher.node.peer.QuestionLink;
 import io.usher.node.peer.QuestionService;
+import io.usher.node.peer.SiteKeyService;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
@@ -79,7 +79,7 @@ final class BrokerServices {
     private final Foundation parts;
     private final BrokerThreads threads;
     private final CloseStack open;
-    private final FactorKeyFiles factorKeys;
+    private final SiteKeyFiles factorKeys;
     private final Succession succession;
     private final BackupWiring backups;
     private final ConfigHooks configHooks = new ConfigHooks();
@@ -109,7 +109,7 @@ final class BrokerServices {
         this.backups = BackupWiring.begin(parts, threads, open);
         this.sections = new BrokerSections(self(), configHooks, others());
         this.succession = new Succession(parts.replication(), parts.channels());
-        this.factorKeys = new FactorKeyFiles(parts.config().storage().directory());
+        this.factorKeys = new SiteKeyFiles(parts.config().storage().directory());
         this.notifications = new NotificationWiring(parts, threads);
         this.stalls = new StallCheck(parts.replication(), parts.replication()::appliedIndex, parts.replication()::disk);
     }
@@ -157,7 +157,7 @@ final class BrokerServices {
                 sharedAddress(calls),
                 gatewayConfig(calls, primary, allAgents(calls, notices)),
                 rotation.forClients(),
-                FactorKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
+                SiteKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
                 logons(calls, notices, door),
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
@@ -288,7 +288,7 @@ final class BrokerServices {
                 new AccessRecordService(parts.record()),
                 new QuestionService(agents),
                 rotation.forPeers(),
-                new FactorKeyService(factorKeys, threads.disk()),
+                new SiteKeyService(factorKeys, threads.disk()),
                 new AuthorityService(tlsDirectory(), threads.disk()));
         open.add(PeerServer.start(
                 settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));

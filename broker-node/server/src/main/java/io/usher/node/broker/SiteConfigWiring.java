@@ -7,7 +7,7 @@ import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.configstore.ConfigStore;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.peer.PeerChannels;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -24,8 +24,8 @@ final class SiteConfigWiring {
 
     static ConfigStore store(
             ServerConfig config, Replication replication, PeerChannels channels, BrokerThreads threads) {
-        FactorKeyFiles files = new FactorKeyFiles(config.storage().directory());
-        return new ConfigStore(replication, FactorKeyKeeper.keys(files, config, replication, channels, threads.disk()));
+        SiteKeyFiles files = new SiteKeyFiles(config.storage().directory());
+        return new ConfigStore(replication, SiteKeyKeeper.keys(files, config, replication, channels, threads.disk()));
     }
 
     /** Also works without a primary, when notifications matter most. */

@@ -3,8 +3,8 @@ package io.usher.node.configstore;
 import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.state.BrokerView;
-import io.usher.node.factor.FactorKey;
-import io.usher.node.factor.FactorKeys;
+import io.usher.node.factor.SiteKey;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
@@ -27,12 +27,12 @@ public final class ConfigStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ReplicatedBroker broker;
-    private final FactorKeys keys;
+    private final SiteKeys keys;
 
     /** Gateways read every few seconds. A site has a few keys at most, and they never change. */
-    private final Map<String, FactorKey> cache = new ConcurrentHashMap<>();
+    private final Map<String, SiteKey> cache = new ConcurrentHashMap<>();
 
-    public ConfigStore(ReplicatedBroker broker, FactorKeys keys) {
+    public ConfigStore(ReplicatedBroker broker, SiteKeys keys) {
         this.broker = broker;
         this.keys = keys;
     }
@@ -94,8 +94,8 @@ public final class ConfigStore {
                         .toList()));
     }
 
-    /** As {@link FactorKeys#forSealing}. */
-    public CompletionStage<Optional<FactorKey>> keyForSealing() {
+    /** As {@link SiteKeys#forSealing}. */
+    public CompletionStage<Optional<SiteKey>> keyForSealing() {
         return keys.forSealing();
     }
 }

@@ -2,8 +2,8 @@ package io.usher.node.configstore;
 
 import com.google.common.base.Splitter;
 import io.usher.core.model.broker.ConfigEntry;
-import io.usher.node.factor.FactorKey;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKey;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.siteconfig.ConfigKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param keys the site keys that are available, in order of id
  */
-public record Keyring(List<FactorKey> keys) {
+public record Keyring(List<SiteKey> keys) {
     /** No valid value contains it. */
     private static final String SEPARATOR = "\0";
 
@@ -32,7 +32,7 @@ public record Keyring(List<FactorKey> keys) {
      * @param stored returns the stored values of another key
      */
     public static ConfigEntry seal(
-            FactorKey siteKey, ConfigKey<?> key, List<String> values, Function<String, List<String>> stored) {
+            SiteKey siteKey, ConfigKey<?> key, List<String> values, Function<String, List<String>> stored) {
         byte[] secret = String.join(SEPARATOR, values).getBytes(StandardCharsets.UTF_8);
         return new ConfigEntry(key.name(), List.of(siteKey.seal(secret, associated(key, stored))), siteKey.id());
     }
@@ -51,12 +51,12 @@ public record Keyring(List<FactorKey> keys) {
     public String problem(ConfigEntry entry) {
         return keyOf(entry).isPresent()
                 ? "was saved for another server; set it again"
-                : "cannot be decrypted, since no broker that answers has " + FactorKeyFiles.DIRECTORY + "/"
+                : "cannot be decrypted, since no broker that answers has " + SiteKeyFiles.DIRECTORY + "/"
                         + entry.sealedWith() + ".key; set it again, or copy that file from the old site into a"
                         + " broker's storage directory";
     }
 
-    private Optional<FactorKey> keyOf(ConfigEntry entry) {
+    private Optional<SiteKey> keyOf(ConfigEntry entry) {
         return keys.stream().filter(key -> key.id().equals(entry.sealedWith())).findFirst();
     }
 

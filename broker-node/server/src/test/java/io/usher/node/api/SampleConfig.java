@@ -6,8 +6,8 @@ import io.usher.node.api.gateway.GatewayTests;
 import io.usher.node.api.siteconfig.ConfigHooks;
 import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.configstore.ConfigStore;
-import io.usher.node.factor.FactorKeyFiles;
-import io.usher.node.factor.FactorKeys;
+import io.usher.node.factor.SiteKeyFiles;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
@@ -29,7 +29,7 @@ public final class SampleConfig {
 
     /** A store whose site keys are in a folder. */
     public static ConfigStore store(ReplicatedBroker broker, Path folder) {
-        return new ConfigStore(broker, new FactorKeys(new FactorKeyFiles(folder), List::of, Runnable::run));
+        return new ConfigStore(broker, new SiteKeys(new SiteKeyFiles(folder), List::of, Runnable::run));
     }
 
     /** The service with the product's sections. Gateway gw1 tests the directory, and gw2 overrides the domain. */

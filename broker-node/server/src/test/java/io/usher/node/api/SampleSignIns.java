@@ -8,8 +8,8 @@ import io.usher.node.api.factor.SecondFactorGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.signin.SignInAttemptGrpc;
 import io.usher.node.api.signin.SignInAttempts;
-import io.usher.node.factor.FactorKeyFiles;
-import io.usher.node.factor.FactorKeys;
+import io.usher.node.factor.SiteKeyFiles;
+import io.usher.node.factor.SiteKeys;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,9 +20,9 @@ public final class SampleSignIns {
 
     /** For the calls of staff, which need no key. */
     public static SecondFactorGrpc secondFactors(Calls calls) {
-        FactorKeyFiles none = new FactorKeyFiles(Path.of("target", "no-storage"));
+        SiteKeyFiles none = new SiteKeyFiles(Path.of("target", "no-storage"));
         return new SecondFactorGrpc(
-                calls, new FactorKeys(none, List::of, Runnable::run), new StaffAccounts(List.of()), Runnable::run);
+                calls, new SiteKeys(none, List::of, Runnable::run), new StaffAccounts(List.of()), Runnable::run);
     }
 
     public static SignInGrpc service(Calls calls) {

@@ -9,7 +9,7 @@ import io.grpc.Channel;
 import io.usher.client.ChannelSettings;
 import io.usher.core.state.Limits;
 import io.usher.node.api.Errors;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.factor.Totp;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.wire.SignInToken;
@@ -199,7 +199,7 @@ class SecondFactorTest {
             assertThat(Bytes.indexOf(Files.readAllBytes(file), secret)).isNegative();
         }
         Path key = files.stream()
-                .filter(file -> file.toString().contains(FactorKeyFiles.DIRECTORY))
+                .filter(file -> file.toString().contains(SiteKeyFiles.DIRECTORY))
                 .findFirst()
                 .orElseThrow();
         Path saved = Files.move(key, folder.resolve("saved"));

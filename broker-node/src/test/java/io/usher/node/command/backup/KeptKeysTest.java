@@ -15,8 +15,8 @@ import io.usher.node.broker.KeptFiles;
 import io.usher.node.broker.KeptSecrets;
 import io.usher.node.command.setup.MachineFolders;
 import io.usher.node.command.setup.MachineFolders.Service;
-import io.usher.node.factor.FactorKey;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKey;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.factor.Totp;
 import io.usher.node.offline.OfflineBackups;
 import io.usher.node.pki.SiteAuthority;
@@ -85,7 +85,7 @@ class KeptKeysTest {
         assertThat(folders.storage().resolve("restored")).isNotEmptyDirectory();
         assertThat(SiteAuthority.in(new TlsDirectory(folders.certificates(Service.BROKER))))
                 .isPresent();
-        FactorKey key = new FactorKeyFiles(folders.storage()).all().get(0);
+        SiteKey key = new SiteKeyFiles(folders.storage()).all().get(0);
         assertThat(kept.file("totp-secret.txt")).hasContent(Totp.text(key.open(authenticatorOfAnna(kept))));
     }
 

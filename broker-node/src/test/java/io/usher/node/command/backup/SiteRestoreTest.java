@@ -17,8 +17,8 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.command.Run;
 import io.usher.node.command.setup.MachineFolders;
 import io.usher.node.command.setup.MachineFolders.Service;
-import io.usher.node.factor.FactorKey;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKey;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.OwnKeys;
 import io.usher.node.pki.Passphrase;
@@ -91,7 +91,7 @@ class SiteRestoreTest {
                 .orElseThrow()
                 .certify(OwnKeys.in(gateway.clientKey()).getPublic(), holder, Purpose.CLIENT, FOUNDED);
         PemFiles.replace(gateway.clientCertificate(), issued.certificate());
-        new FactorKeyFiles(folders().storage()).add(List.of(new FactorKey(new byte[32])));
+        new SiteKeyFiles(folders().storage()).add(List.of(new SiteKey(new byte[32])));
         Files.createDirectories(folders().etc("usher"));
         Files.writeString(folders().configuration(Service.BROKER), """
                 site: {id: harbour}
@@ -138,7 +138,7 @@ class SiteRestoreTest {
         assertThat(permissions(tls(Service.BROKER).authorityKey())).isEqualTo("rw-------");
         assertThat(secret).hasContent("s3cret");
         assertThat(permissions(secret)).isEqualTo("rw-r-----");
-        assertThat(new FactorKeyFiles(folders().storage()).all()).hasSize(1);
+        assertThat(new SiteKeyFiles(folders().storage()).all()).hasSize(1);
         assertThat(folders().storage().resolve("restored")).isNotEmptyDirectory();
         assertThat(folders().configuration(Service.AGENT)).doesNotExist();
         certificate(tls(Service.BROKER).apiCertificate()).checkValidity(NOW);

@@ -51,8 +51,8 @@ import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.command.Run;
 import io.usher.node.configstore.ConfigStore;
-import io.usher.node.factor.FactorKeyFiles;
-import io.usher.node.factor.FactorKeys;
+import io.usher.node.factor.SiteKeyFiles;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.primary.HostPings;
@@ -139,7 +139,7 @@ final class MemoryBroker implements AutoCloseable {
                         new SignInGrpc(calls, authorization),
                         new SecondFactorGrpc(
                                 calls,
-                                new FactorKeys(new FactorKeyFiles(folder), List::of, Runnable::run),
+                                new SiteKeys(new SiteKeyFiles(folder), List::of, Runnable::run),
                                 authorization.staff(),
                                 Runnable::run),
                         SampleSignIns.attempts(calls, control),

@@ -7,8 +7,8 @@ import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.factor.FactorKeys;
 import io.usher.node.factor.Passkeys;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.factor.Totp;
 import io.usher.proto.v1.CreateChallengeRequest;
 import io.usher.proto.v1.CreateChallengeResponse;
@@ -24,12 +24,12 @@ import java.util.concurrent.Executor;
 /** Checks what a browser has sent against what the site knows. The result counts only when the log says so. */
 final class FactorChecks {
 
-    private final FactorKeys keys;
+    private final SiteKeys keys;
     private final InstantSource clock;
     private final Executor worker;
 
     /** @param worker verifies passkeys, which takes too long for the thread of a connection */
-    FactorChecks(FactorKeys keys, InstantSource clock, Executor worker) {
+    FactorChecks(SiteKeys keys, InstantSource clock, Executor worker) {
         this.keys = keys;
         this.clock = clock;
         this.worker = worker;

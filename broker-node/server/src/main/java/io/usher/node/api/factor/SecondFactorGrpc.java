@@ -26,8 +26,8 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.Times;
-import io.usher.node.factor.FactorKeys;
 import io.usher.node.factor.Passkeys;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.wire.SignInToken;
@@ -59,7 +59,7 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
     private final StaffAccounts staff;
 
     /** @param worker verifies passkeys */
-    public SecondFactorGrpc(Calls calls, FactorKeys keys, StaffAccounts staff, Executor worker) {
+    public SecondFactorGrpc(Calls calls, SiteKeys keys, StaffAccounts staff, Executor worker) {
         this.staff = staff;
         this.calls = calls;
         this.checks = new FactorChecks(keys, calls.clock(), worker);

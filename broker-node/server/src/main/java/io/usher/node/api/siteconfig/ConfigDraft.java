@@ -8,7 +8,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.config.SizeText;
 import io.usher.node.configstore.Keyring;
-import io.usher.node.factor.FactorKey;
+import io.usher.node.factor.SiteKey;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.ConfigProblems;
@@ -26,12 +26,12 @@ import java.util.TreeMap;
 final class ConfigDraft {
     private final SiteConfig before;
     private final Keyring keyring;
-    private final FactorKey sealingKey;
+    private final SiteKey sealingKey;
     private final Map<String, List<String>> changes = new TreeMap<>();
     private final Map<String, ConfigEntry> entries = new TreeMap<>();
     private final FieldChecks checks = new FieldChecks();
 
-    ConfigDraft(SiteConfig before, Keyring keyring, FactorKey sealingKey, List<SiteConfigValue> changes) {
+    ConfigDraft(SiteConfig before, Keyring keyring, SiteKey sealingKey, List<SiteConfigValue> changes) {
         this.before = before;
         this.keyring = keyring;
         this.sealingKey = sealingKey;

@@ -16,7 +16,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.configstore.Keyring;
-import io.usher.node.factor.FactorKey;
+import io.usher.node.factor.SiteKey;
 import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.node.siteconfig.ConfigValues;
@@ -67,7 +67,7 @@ public final class ConfigUpdates {
     }
 
     /** A key in use comes first, so that a retry at another broker has the same fingerprint. */
-    private CompletionStage<FactorKey> sealingKey(Call call, Keyring inUse, boolean isDryRun) {
+    private CompletionStage<SiteKey> sealingKey(Call call, Keyring inUse, boolean isDryRun) {
         if (!inUse.keys().isEmpty()) {
             return CompletableFuture.completedFuture(inUse.keys().get(0));
         }
@@ -75,7 +75,7 @@ public final class ConfigUpdates {
         return call.hasFeatureLevel(FeatureLevel.SITE_CONFIG)
                 .thenCompose(hasLevel -> hasLevel && !isDryRun
                         ? store.keyForSealing()
-                        : CompletableFuture.completedFuture(Optional.of(FactorKey.create())))
+                        : CompletableFuture.completedFuture(Optional.of(SiteKey.create())))
                 .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }
 

@@ -9,7 +9,7 @@ import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.configstore.Keyring;
-import io.usher.node.factor.FactorKey;
+import io.usher.node.factor.SiteKey;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import java.util.List;
@@ -20,11 +20,11 @@ public final class PreparedUpdate {
     private final ConfigCatalog catalog;
     private final UpdateSiteConfigRequest request;
     private final Keyring keyring;
-    private final Optional<FactorKey> sealingKey;
+    private final Optional<SiteKey> sealingKey;
 
     /** @param sealingKey empty if the request has no secret */
     PreparedUpdate(
-            ConfigCatalog catalog, UpdateSiteConfigRequest request, Keyring keyring, Optional<FactorKey> sealingKey) {
+            ConfigCatalog catalog, UpdateSiteConfigRequest request, Keyring keyring, Optional<SiteKey> sealingKey) {
         this.catalog = catalog;
         this.request = request;
         this.keyring = keyring;
@@ -45,7 +45,7 @@ public final class PreparedUpdate {
             throw ApiException.of(
                     Refusal.of(RefusalReason.ETAG_MISMATCH, "expected", etag, "found", current.changed()));
         }
-        FactorKey key = sealingKey.orElseGet(FactorKey::create);
+        SiteKey key = sealingKey.orElseGet(SiteKey::create);
         SiteConfig after = new ConfigDraft(current, keyring, key, request.getChangesList()).toSave(catalog);
         return replacement(
                 after,

@@ -10,7 +10,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.configstore.Keyring;
-import io.usher.node.factor.FactorKey;
+import io.usher.node.factor.SiteKey;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.siteconfig.ConfigCatalog;
@@ -163,7 +163,7 @@ public final class SiteConfigGrpc extends SiteConfigServiceGrpc.SiteConfigServic
     private CompletionStage<ConfigValues> candidate(
             SiteConfig config, ConfigSection section, List<SiteConfigValue> changes) {
         return store.keyring(config.sealingKeys())
-                .thenApply(keyring -> new ConfigDraft(config, keyring, FactorKey.create(), changes).toTest(section));
+                .thenApply(keyring -> new ConfigDraft(config, keyring, SiteKey.create(), changes).toTest(section));
     }
 
     private static TestSiteConfigResponse outcome(ResponseHeader header, List<SiteConfigTestResult> results) {

@@ -1,7 +1,7 @@
 package io.usher.node.replication.storage;
 
 import io.usher.core.state.StateImage;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.files.AtomicFile;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.StorageSettings;
@@ -207,14 +207,14 @@ public final class SurvivingDirectory implements AutoCloseable {
     }
 
     /**
-     * The lock stays because it is held, the access record and the keys of second factors go on, and the content kept
-     * by earlier recoveries stays where they reported it.
+     * The lock stays because it is held, the access record and the site keys go on, and the content kept by earlier
+     * recoveries stays where they reported it.
      */
     private static boolean stays(String name) {
         return name.equals(NEXT)
                 || name.equals(StorageLock.FILE)
                 || name.equals(StorageDirectory.ACCESS_RECORD)
-                || name.equals(FactorKeyFiles.DIRECTORY)
+                || name.equals(SiteKeyFiles.DIRECTORY)
                 || name.equals("lost+found")
                 || name.startsWith(BEFORE);
     }

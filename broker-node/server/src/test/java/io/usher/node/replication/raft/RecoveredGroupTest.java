@@ -13,8 +13,8 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.SecurityImage;
 import io.usher.core.state.StateImage;
 import io.usher.core.state.digest.StateDigest;
-import io.usher.node.factor.FactorKey;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKey;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.replication.ReplicationSettings;
 import io.usher.node.replication.storage.SiteOrigin;
 import io.usher.node.replication.storage.StorageRefusedException;
@@ -91,7 +91,7 @@ class RecoveredGroupTest {
             site.prepare(only, 1);
             site.stop(only);
             Path root = site.directory(only);
-            new FactorKeyFiles(root).add(List.of(new FactorKey(new byte[32])));
+            new SiteKeyFiles(root).add(List.of(new SiteKey(new byte[32])));
             recover(site, only);
             Path before = keptIn(root);
             // As it was when the log had been moved, but neither the snapshot nor the identity was in place.
@@ -109,9 +109,7 @@ class RecoveredGroupTest {
 
             assertThat(before).isDirectoryContaining(path -> path.endsWith("durable"));
             assertThat(root.resolve("recovery")).doesNotExist();
-            assertThat(new FactorKeyFiles(root).all())
-                    .as("keys of second factors")
-                    .hasSize(1);
+            assertThat(new SiteKeyFiles(root).all()).as("site keys").hasSize(1);
             site.start(only, false);
             site.awaitPrimary();
         }

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  * The keys that seal the site's secrets. The first secret makes one, and the brokers pass it to each other outside the
  * log. Thread-safe.
  */
-public final class FactorKeys {
+public final class SiteKeys {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FactorKeys.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SiteKeys.class);
 
-    private final FactorKeyFiles files;
+    private final SiteKeyFiles files;
     private final Supplier<List<OtherBroker>> others;
     private final Executor disk;
 
@@ -27,17 +27,17 @@ public final class FactorKeys {
         boolean isVoter();
 
         /** Has the broker store these keys, and returns all of its own. */
-        CompletionStage<List<FactorKey>> exchange(List<FactorKey> keys);
+        CompletionStage<List<SiteKey>> exchange(List<SiteKey> keys);
     }
 
-    public FactorKeys(FactorKeyFiles files, Supplier<List<OtherBroker>> others, Executor disk) {
+    public SiteKeys(SiteKeyFiles files, Supplier<List<OtherBroker>> others, Executor disk) {
         this.files = files;
         this.others = others;
         this.disk = disk;
     }
 
     /** Returns a key that is as durable as a log entry; empty while too few brokers answer for that. */
-    public CompletionStage<Optional<FactorKey>> forSealing() {
+    public CompletionStage<Optional<SiteKey>> forSealing() {
         List<OtherBroker> brokers = others.get();
         long voters = brokers.stream().filter(OtherBroker::isVoter).count();
         return CompletableFuture.supplyAsync(files::firstOrNew, disk)
@@ -46,7 +46,7 @@ public final class FactorKeys {
     }
 
     /** Returns a key, from another broker if need be; empty if none that answers has it. */
-    public CompletionStage<Optional<FactorKey>> find(String id) {
+    public CompletionStage<Optional<SiteKey>> find(String id) {
         return CompletableFuture.supplyAsync(() -> files.find(id), disk)
                 .thenCompose(own -> own.isPresent()
                         ? CompletableFuture.completedFuture(own)
@@ -55,14 +55,14 @@ public final class FactorKeys {
 
     /** Returns how many other voters have this broker's keys now. */
     private CompletionStage<Integer> exchange(List<OtherBroker> brokers) {
-        CompletionStage<List<FactorKey>> own = CompletableFuture.supplyAsync(files::all, disk);
+        CompletionStage<List<SiteKey>> own = CompletableFuture.supplyAsync(files::all, disk);
         CompletionStage<Integer> sum = own.thenApply(keys -> 0);
         for (OtherBroker broker : brokers) {
             CompletionStage<Integer> stored = own.thenCompose(broker::exchange)
                     .handleAsync(
                             (theirs, failure) -> {
                                 if (failure != null) {
-                                    LOG.debug("a broker did not exchange the keys of second factors", failure);
+                                    LOG.debug("a broker did not exchange the site keys", failure);
                                     return 0;
                                 }
                                 files.add(theirs);

@@ -14,19 +14,18 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FactorKeysTest {
+class SiteKeysTest {
 
     @TempDir
     private Path folder;
 
     @Test
     void aKeySealsOnlyWhenAMajorityOfVotersHasIt() {
-        FactorKeys alone =
-                keys("b1", new Other(true, Optional.empty()), new Other(false, Optional.of(files("standby"))));
+        SiteKeys alone = keys("b1", new Other(true, Optional.empty()), new Other(false, Optional.of(files("standby"))));
         assertThat(alone.forSealing().toCompletableFuture().join()).isEmpty();
 
-        FactorKeys two = keys("b1", new Other(true, Optional.empty()), new Other(true, Optional.of(files("b2"))));
-        FactorKey key = two.forSealing().toCompletableFuture().join().orElseThrow();
+        SiteKeys two = keys("b1", new Other(true, Optional.empty()), new Other(true, Optional.of(files("b2"))));
+        SiteKey key = two.forSealing().toCompletableFuture().join().orElseThrow();
         assertThat(files("b2").find(key.id())).isPresent();
     }
 
@@ -35,7 +34,7 @@ class FactorKeysTest {
         Credential sealed = files("b1").firstOrNew().seal(new byte[] {1, 2, 3});
         assertThat(keys("b2").find(sealed.keyId()).toCompletableFuture().join()).isEmpty();
 
-        FactorKeys joined = keys("b2", new Other(true, Optional.of(files("b1"))));
+        SiteKeys joined = keys("b2", new Other(true, Optional.of(files("b1"))));
 
         assertThat(joined.find(sealed.keyId())
                         .toCompletableFuture()
@@ -47,18 +46,18 @@ class FactorKeysTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
-    private FactorKeyFiles files(String broker) {
-        return new FactorKeyFiles(folder.resolve(broker));
+    private SiteKeyFiles files(String broker) {
+        return new SiteKeyFiles(folder.resolve(broker));
     }
 
-    private FactorKeys keys(String broker, Other... others) {
-        return new FactorKeys(files(broker), () -> List.of(others), Runnable::run);
+    private SiteKeys keys(String broker, Other... others) {
+        return new SiteKeys(files(broker), () -> List.of(others), Runnable::run);
     }
 
     /** @param files empty for a broker that is down */
-    private record Other(boolean isVoter, Optional<FactorKeyFiles> files) implements FactorKeys.OtherBroker {
+    private record Other(boolean isVoter, Optional<SiteKeyFiles> files) implements SiteKeys.OtherBroker {
         @Override
-        public CompletionStage<List<FactorKey>> exchange(List<FactorKey> keys) {
+        public CompletionStage<List<SiteKey>> exchange(List<SiteKey> keys) {
             files.ifPresent(own -> own.add(keys));
             return files.map(own -> CompletableFuture.completedFuture(own.all()))
                     .orElseGet(() -> CompletableFuture.failedFuture(new IOException("down")));

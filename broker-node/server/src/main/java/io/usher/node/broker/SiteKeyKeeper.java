@@ -6,10 +6,10 @@ import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.factor.SecondFactorGrpc;
 import io.usher.node.broker.config.ServerConfig;
-import io.usher.node.factor.FactorKeyFiles;
-import io.usher.node.factor.FactorKeys;
-import io.usher.node.peer.FactorKeyLink;
+import io.usher.node.factor.SiteKeyFiles;
+import io.usher.node.factor.SiteKeys;
 import io.usher.node.peer.PeerChannels;
+import io.usher.node.peer.SiteKeyLink;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.GroupMembers;
 import io.usher.node.replication.raft.Replication;
@@ -22,18 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Fetches the site keys that this broker lacks, so that they outlive the brokers that made them. */
-final class FactorKeyKeeper {
+final class SiteKeyKeeper {
 
     private static final Duration TICK = Duration.ofSeconds(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(FactorKeyKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SiteKeyKeeper.class);
 
     private final Calls calls;
-    private final FactorKeys keys;
+    private final SiteKeys keys;
     private final Set<String> found = ConcurrentHashMap.newKeySet();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-    private FactorKeyKeeper(Calls calls, FactorKeys keys) {
+    private SiteKeyKeeper(Calls calls, SiteKeys keys) {
         this.calls = calls;
         this.keys = keys;
     }
@@ -41,24 +41,24 @@ final class FactorKeyKeeper {
     /** Returns the service for second factors, and keeps its keys complete from now on. */
     static SecondFactorGrpc serve(
             Calls calls,
-            FactorKeyFiles files,
+            SiteKeyFiles files,
             StaffAccounts staff,
             BrokerServices.Foundation parts,
             BrokerThreads threads) {
-        FactorKeys keys = keys(files, parts.config(), parts.replication(), parts.channels(), threads.disk());
-        threads.repeat(TICK, new FactorKeyKeeper(calls, keys)::tick);
+        SiteKeys keys = keys(files, parts.config(), parts.replication(), parts.channels(), threads.disk());
+        threads.repeat(TICK, new SiteKeyKeeper(calls, keys)::tick);
         return new SecondFactorGrpc(calls, keys, staff, threads.signing());
     }
 
-    static FactorKeys keys(
-            FactorKeyFiles files, ServerConfig config, Replication replication, PeerChannels channels, Executor disk) {
-        return new FactorKeys(
+    static SiteKeys keys(
+            SiteKeyFiles files, ServerConfig config, Replication replication, PeerChannels channels, Executor disk) {
+        return new SiteKeys(
                 files,
                 () -> {
                     GroupMembers members = replication.members();
                     return members.without(new BrokerId(config.brokerId())).all().stream()
-                            .<FactorKeys.OtherBroker>map(
-                                    peer -> new FactorKeyLink(peer, members.isVoter(peer.id()), channels))
+                            .<SiteKeys.OtherBroker>map(
+                                    peer -> new SiteKeyLink(peer, members.isVoter(peer.id()), channels))
                             .toList();
                 },
                 disk);
@@ -66,7 +66,7 @@ final class FactorKeyKeeper {
 
     private void tick() {
         calls.open(TICK)
-                .read(Freshness.STALE, FactorKeyKeeper::inUse)
+                .read(Freshness.STALE, SiteKeyKeeper::inUse)
                 .thenAccept(used ->
                         used.value().stream().filter(id -> !found.contains(id)).forEach(this::fetch));
     }
@@ -85,7 +85,7 @@ final class FactorKeyKeeper {
                 LOG.warn(
                         "no broker that answers has {}/{}.key, so the authenticator apps and configuration secrets"
                                 + " that it seals do not work; after a restore, copy it into the storage directory",
-                        FactorKeyFiles.DIRECTORY,
+                        SiteKeyFiles.DIRECTORY,
                         id,
                         failure);
             }

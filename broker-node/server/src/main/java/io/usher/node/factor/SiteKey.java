@@ -16,7 +16,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** A site key that seals the secrets of TOTP and of the site's configuration with AES-GCM. Immutable. */
-public final class FactorKey {
+public final class SiteKey {
 
     static final int BYTES = 32;
 
@@ -25,7 +25,7 @@ public final class FactorKey {
 
     private final SecretKeySpec key;
 
-    public FactorKey(byte[] bytes) {
+    public SiteKey(byte[] bytes) {
         if (bytes.length != BYTES) {
             throw new IllegalArgumentException("a key must have " + BYTES + " bytes, found " + bytes.length);
         }
@@ -33,8 +33,8 @@ public final class FactorKey {
     }
 
     /** Returns a random key, which is not stored. */
-    public static FactorKey create() {
-        return new FactorKey(random(BYTES));
+    public static SiteKey create() {
+        return new SiteKey(random(BYTES));
     }
 
     private static byte[] random(int count) {

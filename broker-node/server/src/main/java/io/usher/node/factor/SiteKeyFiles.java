@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The site keys of this broker, a file each, so that keys from another broker or an earlier site can be copied in at
  * any time. Thread-safe; blocks on the disk.
  */
-public final class FactorKeyFiles {
+public final class SiteKeyFiles {
 
     public static final String DIRECTORY = "second-factor-keys";
 
@@ -24,24 +24,24 @@ public final class FactorKeyFiles {
 
     private final Path directory;
 
-    public FactorKeyFiles(Path storage) {
+    public SiteKeyFiles(Path storage) {
         directory = storage.resolve(DIRECTORY);
     }
 
     /** Returns the keys in order of id. */
-    public synchronized List<FactorKey> all() {
+    public synchronized List<SiteKey> all() {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            List<FactorKey> keys = new ArrayList<>();
+            List<SiteKey> keys = new ArrayList<>();
             for (Path file : files.filter(path -> path.toString().endsWith(".key"))
                     .sorted()
                     .toList()) {
-                if (Files.size(file) != FactorKey.BYTES) {
+                if (Files.size(file) != SiteKey.BYTES) {
                     throw new IOException(file + " is damaged; delete it, and the broker fetches it from another one");
                 }
-                keys.add(new FactorKey(Files.readAllBytes(file)));
+                keys.add(new SiteKey(Files.readAllBytes(file)));
             }
             return keys;
         } catch (IOException e) {
@@ -49,20 +49,20 @@ public final class FactorKeyFiles {
         }
     }
 
-    Optional<FactorKey> find(String id) {
+    Optional<SiteKey> find(String id) {
         return all().stream().filter(key -> key.id().equals(id)).findFirst();
     }
 
-    synchronized FactorKey firstOrNew() {
+    synchronized SiteKey firstOrNew() {
         if (all().isEmpty()) {
-            add(List.of(FactorKey.create()));
+            add(List.of(SiteKey.create()));
         }
         return all().get(0);
     }
 
     /** Stores the keys that are new. They are on disk when it returns. */
-    public synchronized void add(List<FactorKey> keys) {
-        for (FactorKey key : keys) {
+    public synchronized void add(List<SiteKey> keys) {
+        for (SiteKey key : keys) {
             if (find(key.id()).isEmpty()) {
                 try {
                     write(key);
@@ -73,7 +73,7 @@ public final class FactorKeyFiles {
         }
     }
 
-    private void write(FactorKey key) throws IOException {
+    private void write(SiteKey key) throws IOException {
         if (all().size() >= MAX_KEYS) {
             throw new IOException("it has " + MAX_KEYS + " keys already");
         }

@@ -1,7 +1,7 @@
 package io.usher.node.peer;
 
 import io.grpc.stub.StreamObserver;
-import io.usher.node.factor.FactorKeyFiles;
+import io.usher.node.factor.SiteKeyFiles;
 import io.usher.proto.internal.v1.ExchangeFactorKeysRequest;
 import io.usher.proto.internal.v1.ExchangeFactorKeysResponse;
 import io.usher.proto.internal.v1.FactorKeyServiceGrpc;
@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Exchanges the keys of second factors with other brokers of the site. */
-public final class FactorKeyService extends FactorKeyServiceGrpc.FactorKeyServiceImplBase {
+/** Exchanges the site keys with other brokers of the site. */
+public final class SiteKeyService extends FactorKeyServiceGrpc.FactorKeyServiceImplBase {
 
-    private final FactorKeyFiles files;
+    private final SiteKeyFiles files;
     private final Executor disk;
 
-    public FactorKeyService(FactorKeyFiles files, Executor disk) {
+    public SiteKeyService(SiteKeyFiles files, Executor disk) {
         this.files = files;
         this.disk = disk;
     }
@@ -25,9 +25,9 @@ public final class FactorKeyService extends FactorKeyServiceGrpc.FactorKeyServic
             ExchangeFactorKeysRequest request, StreamObserver<ExchangeFactorKeysResponse> observer) {
         CompletionStage<ExchangeFactorKeysResponse> stored = CompletableFuture.supplyAsync(
                 () -> {
-                    files.add(FactorKeyLink.keys(request.getKeysList()));
+                    files.add(SiteKeyLink.keys(request.getKeysList()));
                     return ExchangeFactorKeysResponse.newBuilder()
-                            .addAllKeys(FactorKeyLink.bytes(files.all()))
+                            .addAllKeys(SiteKeyLink.bytes(files.all()))
                             .build();
                 },
                 disk);
