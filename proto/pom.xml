@@ -50,10 +50,10 @@
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <!-- The API reference is generated from this file, which has the comments. It is not packaged. -->
+          <!-- Generated classes lack the comments, from which the help of settings and the API reference come. -->
           <writeDescriptorSet>true</writeDescriptorSet>
           <includeSourceInfoInDescriptorSet>true</includeSourceInfoInDescriptorSet>
-          <descriptorSetOutputDirectory>${project.build.directory}/descriptors</descriptorSetOutputDirectory>
+          <descriptorSetOutputDirectory>${project.build.outputDirectory}/META-INF/usher</descriptorSetOutputDirectory>
           <descriptorSetFileName>usher.binpb</descriptorSetFileName>
         </configuration>
       </plugin>

@@ -2,8 +2,8 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.node.cli.settings.SettingKey;
 import io.usher.node.cli.settings.SettingsKind;
+import io.usher.node.wire.SettingKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

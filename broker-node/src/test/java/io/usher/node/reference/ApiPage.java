@@ -133,7 +133,11 @@ final class ApiPage {
             notes.add(
                     "one of " + code(message.getOneofDecl(field.getOneofIndex()).getName()));
         }
-        return List.of(code(field.getName()), String.join(", ", notes), protos.of(field));
+        return List.of(
+                code(field.getName()),
+                String.join(", ", notes),
+                (protos.of(field) + " " + Markdown.text(DeclaredValues.of(message.getName(), field.getName())))
+                        .strip());
     }
 
     private String type(FieldDescriptorProto field) {

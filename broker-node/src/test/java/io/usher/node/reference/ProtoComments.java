@@ -1,22 +1,21 @@
 package io.usher.node.reference;
 
 import com.google.api.FieldBehaviorProto;
+import com.google.common.io.Resources;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DescriptorProtos.SourceCodeInfo.Location;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.Message;
-import io.usher.node.testing.SourceTree;
+import io.usher.node.wire.FieldComments;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 
 /** The files of {@code usher.v1} with their comments, which generated classes lack, from the build's descriptor set. */
 final class ProtoComments {
-    private static final String DESCRIPTORS = "proto/target/descriptors/usher.binpb";
 
     private final List<FileDescriptorProto> files;
     /** By identity: fields of different messages may be equal. */
@@ -25,13 +24,11 @@ final class ProtoComments {
     ProtoComments() throws IOException {
         ExtensionRegistry extensions = ExtensionRegistry.newInstance();
         FieldBehaviorProto.registerAllExtensions(extensions);
-        files =
-                FileDescriptorSet.parseFrom(Files.readAllBytes(SourceTree.resolve(DESCRIPTORS)), extensions)
-                        .getFileList()
-                        .stream()
-                        .filter(file -> file.getPackage().equals("usher.v1"))
-                        .sorted(Comparator.comparing(FileDescriptorProto::getName))
-                        .toList();
+        byte[] set = Resources.toByteArray(Resources.getResource(FieldComments.class, FieldComments.DESCRIPTORS));
+        files = FileDescriptorSet.parseFrom(set, extensions).getFileList().stream()
+                .filter(file -> file.getPackage().equals("usher.v1"))
+                .sorted(Comparator.comparing(FileDescriptorProto::getName))
+                .toList();
         for (FileDescriptorProto file : files) {
             for (Location location : file.getSourceCodeInfo().getLocationList()) {
                 if (location.hasLeadingComments()) {

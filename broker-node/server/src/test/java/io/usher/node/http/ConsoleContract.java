@@ -3,13 +3,18 @@ package io.usher.node.http;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.usher.node.web.ConsoleFiles;
+import io.usher.node.wire.SettingKey;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -45,6 +50,10 @@ final class ConsoleContract {
             // are text, in Base64. Maps are left out.
             export const MESSAGES = {
             %s};
+
+            // The declarations of the settings that have a label, with the name of the option and the field's comment.
+            export const SETTINGS = {
+            %s};
             """;
 
     private ConsoleContract() {}
@@ -70,7 +79,36 @@ final class ConsoleContract {
         }
         String messages =
                 messages().values().stream().map(ConsoleContract::entry).collect(joining());
-        return TEMPLATE.formatted(requests, roles, messages);
+        return TEMPLATE.formatted(
+                requests,
+                roles,
+                messages,
+                messages().values().stream().map(ConsoleContract::settings).collect(joining()));
+    }
+
+    private static String settings(Descriptor message) {
+        return SettingKey.of(message).stream()
+                .filter(key -> !key.declared().getLabel().isEmpty())
+                .map(key -> entry(message.getName() + "." + key.field().getJsonName(), "{", declaration(key), "}"))
+                .collect(joining());
+    }
+
+    private static List<String> declaration(SettingKey key) {
+        Map<String, Object> parts = new LinkedHashMap<>();
+        key.declared().getAllFields().forEach((part, value) -> parts.put(part.getJsonName(), value));
+        parts.keySet().removeAll(List.of("key", "column", "valueName", "level", "onForNewSites", "siteSpecific"));
+        parts.put("option", key.option());
+        if (key.field().getJavaType() == FieldDescriptor.JavaType.ENUM) {
+            parts.put(
+                    "constants",
+                    key.field().getEnumType().getValues().stream()
+                            .map(EnumValueDescriptor::getName)
+                            .toList());
+        }
+        parts.put("comment", key.comment());
+        return parts.entrySet().stream()
+                .map(part -> part.getKey() + ": " + new JsonMapper().valueToTree(part.getValue()))
+                .toList();
     }
 
     /** The responses of the console's calls and all messages within them, by name. */

@@ -5,13 +5,12 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ConnectionOptions;
-import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.HostTable;
-import io.usher.node.cli.power.MachineOption;
+import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.config.Address;
 import io.usher.proto.v1.AddHostRequest;
 import io.usher.proto.v1.AddHostResponse;
@@ -60,7 +59,7 @@ final class HostAdd extends ChangeCommand {
     private Optional<String> id = Optional.empty();
 
     @Mixin
-    private MachineOption machine;
+    private final SettingOptions machine = new SettingOptions(Host.getDescriptor(), "machine");
 
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
@@ -70,7 +69,7 @@ final class HostAdd extends ChangeCommand {
                     "a host with an agent registers itself; for a host without one, add --agentless");
         }
         Host.Builder host = Host.newBuilder().setPool(pool).setAgentlessAddress(address.toString());
-        machine.fill(new Fields(), host);
+        machine.fill(host);
         AddHostResponse response = broker.call(
                 HostServiceGrpc.getAddHostMethod(),
                 AddHostRequest.newBuilder()

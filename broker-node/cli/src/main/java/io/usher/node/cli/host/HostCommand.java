@@ -8,12 +8,8 @@ import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClosingOptions;
 import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.option.Fields;
-import io.usher.node.cli.option.InheritableLimit;
-import io.usher.node.cli.option.LabelConverter;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
-import io.usher.node.cli.option.RouteOptions;
-import io.usher.node.cli.option.TimeoutOptions;
 import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.HealthText;
@@ -21,7 +17,7 @@ import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.SettingsText;
 import io.usher.node.cli.output.table.HostTable;
 import io.usher.node.cli.power.HostPowerCommands;
-import io.usher.node.cli.power.MachineOption;
+import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.DescribeHostRequest;
@@ -30,7 +26,6 @@ import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.GetHostResponse;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
-import io.usher.proto.v1.Label;
 import io.usher.proto.v1.ListHostsRequest;
 import io.usher.proto.v1.ListHostsResponse;
 import io.usher.proto.v1.LogonControl;
@@ -188,82 +183,12 @@ public final class HostCommand extends CommandGroup {
             description = "Change settings of a host. Only the given options change.",
             footer = {"  usher host update h1 --weight 200", "  usher host update h1 --label zone=east,gpu=yes"})
     public static final class Update extends HostUpdate {
-        @Option(names = "--description", paramLabel = "TEXT", description = "Description, as free text.")
-        private Optional<String> description = Optional.empty();
-
-        @Option(
-                names = "--weight",
-                paramLabel = "N",
-                converter = InheritableLimit.FromOne.class,
-                description = "Share of load relative to other hosts, 1 to 10000; inherit for the pool's weight.")
-        private Optional<InheritableLimit> weight = Optional.empty();
-
-        @Option(
-                names = "--max-sessions",
-                paramLabel = "N",
-                converter = InheritableLimit.FromOne.class,
-                description = "Maximum number of sessions (seats) on this host, 1 to 100000; inherit for the pool's"
-                        + " value.")
-        private Optional<InheritableLimit> maxSessions = Optional.empty();
-
-        @Option(
-                names = "--pending-logon-limit",
-                paramLabel = "N",
-                converter = InheritableLimit.Converter.class,
-                description = "Maximum number of pending sessions; 0 for no limit, inherit for the pool's value.")
-        private Optional<InheritableLimit> pendingLogonLimit = Optional.empty();
-
-        @Option(
-                names = "--logon-control",
-                paramLabel = "CONTROL",
-                converter = WordConverter.Logon.class,
-                completionCandidates = WordConverter.Logon.class,
-                description = "Who may log on: ${COMPLETION-CANDIDATES}.")
-        private Optional<LogonControl> logonControl = Optional.empty();
-
-        @Option(
-                names = "--label",
-                paramLabel = "KEY=VALUE,...",
-                split = ",",
-                hideParamSyntax = true,
-                converter = LabelConverter.class,
-                description = "Labels that resources can require or prefer, as in zone=east,gpu=yes. Replaces all"
-                        + " labels.")
-        private List<Label> labels = List.of();
-
-        @Option(names = "--no-labels", description = "Remove all labels.")
-        private boolean noLabels;
-
         @Mixin
-        private RouteOptions routes;
-
-        @Option(
-                names = "--agentless-address",
-                paramLabel = "HOST:PORT",
-                description = "RDP address of an agentless host, to which gateways proxy connections.")
-        private Optional<String> agentlessAddress = Optional.empty();
-
-        @Mixin
-        private TimeoutOptions timeouts;
-
-        @Mixin
-        private MachineOption machine;
+        private final SettingOptions settings = new SettingOptions(Host.getDescriptor());
 
         @Override
         Fields fill(Host.Builder host) {
-            Optional<List<Label>> wanted =
-                    noLabels ? Optional.of(List.of()) : Optional.of(labels).filter(list -> !list.isEmpty());
-            Fields fields = routes.fill(new Fields(), host::addAllRoutes).set("labels", wanted, host::addAllLabels);
-            return timeouts.fill(machine.fill(fields, host), host::setLingerTimeout, host::setDisconnectedTimeout)
-                    .set("description", description, host::setDescription)
-                    .set("agentless_address", agentlessAddress, host::setAgentlessAddress)
-                    .set("weight", weight.map(InheritableLimit::number), host::setWeight)
-                    .set("max_sessions", maxSessions.map(InheritableLimit::number), host::setMaxSessions)
-                    .set(
-                            "pending_logon_limit",
-                            pendingLogonLimit,
-                            limit -> limit.value().ifPresent(host::setPendingLogonLimit))
-                    .set("logon_control", logonControl, host::setLogonControl);
+            return settings.fill(host);
         }
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class StepConverter implements ITypeConverter<Step> {
 
     @Override
-    public Step convert(String text) throws Exception {
+    public Step convert(String text) {
         int equals = text.indexOf('=');
         if (equals < 0) {
             throw new TypeConversionException("expected OFFSET=ACTION as in 30m=log-off, found '" + text + "'");
@@ -37,7 +37,7 @@ public final class StepConverter implements ITypeConverter<Step> {
                 : step.setText(action.substring(colon + 1)).build();
     }
 
-    private static Duration offset(String text) throws Exception {
+    private static Duration offset(String text) {
         boolean isBefore = text.startsWith("-");
         Duration offset = new ConnectionOptions.DurationConverter().convert(isBefore ? text.substring(1) : text);
         return isBefore ? offset.negated() : offset;

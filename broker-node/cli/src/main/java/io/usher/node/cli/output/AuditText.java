@@ -1,6 +1,12 @@
 package io.usher.node.cli.output;
 
 import io.usher.node.config.DurationText;
+import io.usher.node.wire.SettingKey;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.Pool;
+import io.usher.proto.v1.Resource;
+import io.usher.proto.v1.SecuritySettings;
+import io.usher.proto.v1.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -8,6 +14,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Values of the audit trail as people read them. The hash chain covers the values as brokers wrote them, with times in
@@ -20,24 +28,21 @@ public final class AuditText {
     static final Set<String> MOMENTS =
             Set.of("at", "begins", "enrollUntil", "occurrence", "once", "removed", "since", "start", "until");
 
-    /** Fields that hold a span. */
-    static final Set<String> SPANS = Set.of(
-            "bindingUnused",
-            "idleTimeout",
-            "failbackAfter",
-            "signInIdleTimeout",
-            "signInLifetime",
-            "hold",
-            "holdTime",
-            "hostLease",
-            "lasting",
-            "lostAfter",
-            "offset",
-            "prelaunchHold",
-            "standInAfter",
-            "startTimeout",
-            "stopDelay",
-            "ticketLifetime");
+    /**
+     * Fields that hold a span: the settings of that type, and those that the core calls otherwise or keeps to itself.
+     */
+    static final Set<String> SPANS = Stream.concat(
+                    Stream.of(
+                                    Site.getDescriptor(),
+                                    SecuritySettings.getDescriptor(),
+                                    Pool.getDescriptor(),
+                                    Host.getDescriptor(),
+                                    Resource.getDescriptor())
+                            .flatMap(type -> SettingKey.of(type).stream())
+                            .filter(key -> key.holds(com.google.protobuf.Duration.getDescriptor()))
+                            .map(key -> key.field().getJsonName()),
+                    Stream.of("failbackAfter", "hold", "holdTime", "lasting", "offset", "standInAfter"))
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Pattern SPAN = Pattern.compile("(-?)(\\d{1,15})ms");

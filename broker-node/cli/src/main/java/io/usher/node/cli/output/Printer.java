@@ -1,5 +1,6 @@
 package io.usher.node.cli.output;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.Message;
 import java.io.PrintWriter;
 import java.util.List;
@@ -195,7 +196,9 @@ public final class Printer {
 
     private <T> Table fields(T object, TableLayout<T> view) {
         Table table = table();
-        for (Column<T> column : view.columns(true)) {
+        Iterable<Column<T>> details = Iterables.filter(
+                view.details(), detail -> !detail.cell().apply(object).equals(Cell.of("")));
+        for (Column<T> column : Iterables.concat(view.columns(true), details)) {
             table.add(List.of(Cell.of(column.head()), column.cell().apply(object)));
         }
         return table;

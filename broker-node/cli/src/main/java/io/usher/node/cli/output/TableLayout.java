@@ -8,10 +8,16 @@ import java.util.function.Function;
  *
  * @param name the resource name of an object
  * @param columns in the order of a wide table
+ * @param details further rows of a single object, which it has only if they are not empty
  */
-public record TableLayout<T>(Function<T, String> name, List<Column<T>> columns) {
+public record TableLayout<T>(Function<T, String> name, List<Column<T>> columns, List<Column<T>> details) {
     public TableLayout {
         columns = List.copyOf(columns);
+        details = List.copyOf(details);
+    }
+
+    public TableLayout(Function<T, String> name, List<Column<T>> columns) {
+        this(name, columns, List.of());
     }
 
     /** The same without these columns. */
@@ -20,7 +26,8 @@ public record TableLayout<T>(Function<T, String> name, List<Column<T>> columns) 
                 name,
                 columns.stream()
                         .filter(column -> !List.of(heads).contains(column.head()))
-                        .toList());
+                        .toList(),
+                details);
     }
 
     public List<Column<T>> columns(boolean wide) {

@@ -5,14 +5,12 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Fields;
-import io.usher.node.cli.option.FilterOptions;
 import io.usher.node.cli.option.NameConverter;
-import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.FolderTable;
+import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.node.cli.verb.GetCommand;
 import io.usher.node.cli.verb.ListCommand;
@@ -23,12 +21,9 @@ import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GetFolderResponse;
 import io.usher.proto.v1.ListFoldersResponse;
-import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.UpdateFolderResponse;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The verbs for folders. */
@@ -45,48 +40,6 @@ import picocli.CommandLine.Parameters;
 })
 public final class FolderCommand extends CommandGroup {
 
-    /** What can be set of a folder at any time. */
-    static final class Settings {
-        @Option(names = "--display-name", paramLabel = "TEXT", description = "Name that users see.")
-        private Optional<String> displayName = Optional.empty();
-
-        @Option(
-                names = "--parent",
-                paramLabel = "FOLDER",
-                converter = NameConverter.Folder.class,
-                description = "Parent folder. To move the folder, give another one.")
-        private Optional<String> parent = Optional.empty();
-
-        @Option(names = "--no-parent", description = "Move it to the top level.")
-        private boolean top;
-
-        @Option(
-                names = "--state",
-                paramLabel = "STATE",
-                converter = WordConverter.ResourceState.class,
-                completionCandidates = WordConverter.ResourceState.class,
-                description = "State of everything in it: ${COMPLETION-CANDIDATES}. Default for a new folder: enabled.")
-        private Optional<Resource.State> state = Optional.empty();
-
-        @Option(
-                names = "--maintenance-message",
-                paramLabel = "TEXT",
-                description = "Message for users during maintenance.")
-        private Optional<String> maintenanceMessage = Optional.empty();
-
-        @Mixin
-        private FilterOptions filter;
-
-        Fields fill(Folder.Builder folder) {
-            Fields fields = new Fields()
-                    .set("display_name", displayName, folder::setDisplayName)
-                    .set("parent", top ? Optional.of("") : parent, folder::setParent)
-                    .set("state", state, folder::setState)
-                    .set("maintenance_message", maintenanceMessage, folder::setMaintenanceMessage);
-            return filter.fill(fields, folder::addAllFilterRules, folder::setDefaultEffect);
-        }
-    }
-
     /** Adds a folder. */
     @Command(
             name = "create",
@@ -100,7 +53,7 @@ public final class FolderCommand extends CommandGroup {
         private String id;
 
         @Mixin
-        private Settings settings;
+        private final SettingOptions settings = new SettingOptions(Folder.getDescriptor());
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
@@ -157,7 +110,7 @@ public final class FolderCommand extends CommandGroup {
         private String name;
 
         @Mixin
-        private Settings settings;
+        private final SettingOptions settings = new SettingOptions(Folder.getDescriptor());
 
         @Mixin
         private PartialUpdate update;

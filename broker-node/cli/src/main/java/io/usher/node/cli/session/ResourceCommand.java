@@ -8,17 +8,15 @@ import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.ClientOptions;
 import io.usher.node.cli.option.Fields;
-import io.usher.node.cli.option.FilterOptions;
-import io.usher.node.cli.option.LabelOptions;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
-import io.usher.node.cli.option.RouteOptions;
 import io.usher.node.cli.option.WordConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.ResourceTable;
 import io.usher.node.cli.output.table.UserResourceTable;
+import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.node.cli.verb.GetCommand;
 import io.usher.node.cli.verb.PartialUpdate;
@@ -30,7 +28,6 @@ import io.usher.proto.v1.ListResourcesRequest;
 import io.usher.proto.v1.ListResourcesResponse;
 import io.usher.proto.v1.ListUserResourcesRequest;
 import io.usher.proto.v1.ListUserResourcesResponse;
-import io.usher.proto.v1.OverLimitPolicy;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.UpdateResourceResponse;
@@ -62,102 +59,18 @@ public final class ResourceCommand extends CommandGroup {
                 + (pools.size() == 1 ? "pool " : "pools ") + String.join(", ", pools);
     }
 
-    /** What can be set of a resource at any time. */
-    static final class Settings {
-        @Option(
-                names = "--pool",
-                paramLabel = "POOL,...",
-                split = ",",
-                hideParamSyntax = true,
-                converter = NameConverter.Pool.class,
-                description = "Pools that provide its hosts, in order of preference.")
-        private List<String> pools = List.of();
+    /** Removes two settings at once. */
+    static final class NoLabels {
+        @Option(names = "--no-labels", description = "Neither require nor prefer any labels.")
+        private boolean isGiven;
 
-        @Option(names = "--display-name", paramLabel = "TEXT", description = "Name that users see.")
-        private Optional<String> displayName = Optional.empty();
-
-        @Option(
-                names = "--state",
-                paramLabel = "STATE",
-                converter = WordConverter.ResourceState.class,
-                completionCandidates = WordConverter.ResourceState.class,
-                description = "Whether it can be used: ${COMPLETION-CANDIDATES}. Default for a new resource: enabled.")
-        private Optional<Resource.State> state = Optional.empty();
-
-        @Option(
-                names = "--maintenance-message",
-                paramLabel = "TEXT",
-                description = "Message for users during maintenance.")
-        private Optional<String> maintenanceMessage = Optional.empty();
-
-        @Option(names = "--command-line", paramLabel = "TEXT", description = "Command line that starts an application.")
-        private Optional<String> commandLine = Optional.empty();
-
-        @Option(
-                names = "--icon",
-                paramLabel = "NAME|FILE",
-                converter = IconConverter.class,
-                description = "Icon in the portal: desktop, application, terminal, document, spreadsheet,"
-                        + " presentation, browser, mail, files, picture, code, database, a PNG or JPEG file, or a"
-                        + " PNG of at most 16 KiB as a data URL. '' for the default icon.")
-        private Optional<String> icon = Optional.empty();
-
-        @Option(
-                names = "--concurrent-user-limit",
-                paramLabel = "N",
-                description = "Maximum number of users with live sessions of it; 0 for no limit.")
-        private Optional<Integer> concurrentUserLimit = Optional.empty();
-
-        @Option(
-                names = "--over-concurrent-user-limit",
-                paramLabel = "POLICY",
-                converter = WordConverter.OverLimit.class,
-                completionCandidates = WordConverter.OverLimit.class,
-                description = "What happens at that limit: ${COMPLETION-CANDIDATES}.")
-        private Optional<OverLimitPolicy> overConcurrentUserLimit = Optional.empty();
-
-        @Option(
-                names = "--folder",
-                paramLabel = "FOLDER",
-                converter = NameConverter.Folder.class,
-                description = "Folder of the resource, whose state and rules apply to it, too. To move the"
-                        + " resource, give another one.")
-        private Optional<String> folder = Optional.empty();
-
-        @Option(names = "--no-folder", description = "Move it to the top level.")
-        private boolean top;
-
-        @Mixin
-        private DeviceOptions devices;
-
-        @Mixin
-        private FilterOptions filter;
-
-        @Mixin
-        private RouteOptions routes;
-
-        @Mixin
-        private LabelOptions labels;
-
-        boolean hasCommandLine() {
-            return commandLine.filter(text -> !text.isEmpty()).isPresent();
-        }
-
-        Fields fill(Resource.Builder resource) {
-            Fields fields = new Fields()
-                    .set("pools", Optional.of(pools).filter(list -> !list.isEmpty()), resource::addAllPools)
-                    .set("display_name", displayName, resource::setDisplayName)
-                    .set("state", state, resource::setState)
-                    .set("maintenance_message", maintenanceMessage, resource::setMaintenanceMessage)
-                    .set("command_line", commandLine, resource::setCommandLine)
-                    .set("icon", icon, resource::setIcon)
-                    .set("concurrent_user_limit", concurrentUserLimit, resource::setConcurrentUserLimit)
-                    .set("over_concurrent_user_limit", overConcurrentUserLimit, resource::setOverConcurrentUserLimit)
-                    .set("folder", top ? Optional.of("") : folder, resource::setFolder);
-            devices.fill(fields, resource);
-            routes.fill(fields, resource::addAllRoutes);
-            labels.fill(fields, resource);
-            return filter.fill(fields, resource::addAllFilterRules, resource::setDefaultEffect);
+        Fields addTo(Fields fields, Resource.Builder resource) {
+            if (isGiven) {
+                resource.clearRequiredLabels().clearPreferredLabels();
+                fields.add("required_labels");
+                fields.add("preferred_labels");
+            }
+            return fields;
         }
     }
 
@@ -195,17 +108,23 @@ public final class ResourceCommand extends CommandGroup {
         private Optional<String> application = Optional.empty();
 
         @Mixin
-        private Settings settings;
+        private final SettingOptions settings = new SettingOptions(Resource.getDescriptor());
+
+        @Mixin
+        private NoLabels noLabels;
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
-            Resource.Builder resource = Resource.newBuilder().setKind(kind());
+            Resource.Builder typed = Resource.newBuilder();
+            boolean hasIcon = settings.fill(typed).contains("icon");
+            Resource.Builder resource = Resource.newBuilder().setKind(kind(typed));
             InstalledApplications installed = new InstalledApplications(broker, this::printNote);
-            Optional<InstalledApplication> chosen = application.map(wanted -> installed.find(wanted, settings.pools));
+            Optional<InstalledApplication> chosen =
+                    application.map(wanted -> installed.find(wanted, typed.getPoolsList()));
             chosen.ifPresent(found -> resource.setCommandLine(found.getCommandLine())
                     .setDisplayName(found.getDisplayName())
-                    .setIcon(settings.icon.orElseGet(() -> installed.icon(found))));
-            settings.fill(resource);
+                    .setIcon(hasIcon ? "" : installed.icon(found)));
+            noLabels.addTo(settings.fill(resource), resource);
             CreateResourceResponse response = broker.call(
                     ResourceServiceGrpc.getCreateResourceMethod(),
                     CreateResourceRequest.newBuilder()
@@ -216,20 +135,21 @@ public final class ResourceCommand extends CommandGroup {
             printer.summary(ChangeVerb.PUBLISH, describe(response.getResource()));
             installed.check(
                     response.getResource(),
-                    chosen.filter(found -> !settings.hasCommandLine())
+                    chosen.filter(found -> typed.getCommandLine().isEmpty())
                             .map(InstalledApplication::getId)
                             .orElse(""));
             return ExitCode.DONE;
         }
 
-        private Resource.Kind kind() {
-            boolean hasCommand = application.isPresent() || settings.hasCommandLine();
+        private Resource.Kind kind(Resource.Builder typed) {
+            boolean hasCommand =
+                    application.isPresent() || !typed.getCommandLine().isEmpty();
             Resource.Kind kind = given.orElse(hasCommand ? Resource.Kind.KIND_APPLICATION : Resource.Kind.KIND_DESKTOP);
             if (kind == Resource.Kind.KIND_APPLICATION && !hasCommand) {
                 throw new ParameterException(
                         spec().commandLine(), "an application needs --application or --command-line");
             }
-            if (application.isPresent() && (kind != Resource.Kind.KIND_APPLICATION || settings.pools.isEmpty())) {
+            if (application.isPresent() && (kind != Resource.Kind.KIND_APPLICATION || typed.getPoolsCount() == 0)) {
                 throw new ParameterException(
                         spec().commandLine(), "--application needs --pool, and cannot be used with --kind desktop");
             }
@@ -340,7 +260,10 @@ public final class ResourceCommand extends CommandGroup {
         private String name;
 
         @Mixin
-        private Settings settings;
+        private final SettingOptions settings = new SettingOptions(Resource.getDescriptor());
+
+        @Mixin
+        private NoLabels noLabels;
 
         @Mixin
         private PartialUpdate update;
@@ -349,7 +272,10 @@ public final class ResourceCommand extends CommandGroup {
         public ExitCode run(BrokerClient broker, Printer printer) {
             Resource.Builder resource = Resource.newBuilder().setName(name);
             UpdateResourceResponse response = update.send(
-                    broker, ResourceServiceGrpc.getUpdateResourceMethod(), resource, settings.fill(resource));
+                    broker,
+                    ResourceServiceGrpc.getUpdateResourceMethod(),
+                    resource,
+                    noLabels.addTo(settings.fill(resource), resource));
             printer.one(response, response.getResource(), ResourceTable.view());
             printer.summary(ChangeVerb.UPDATE, describe(response.getResource()));
             new InstalledApplications(broker, this::printNote).check(response.getResource(), "");

@@ -3,6 +3,7 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.usher.node.config.option.ValueOrigin;
+import io.usher.node.wire.SettingKey;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

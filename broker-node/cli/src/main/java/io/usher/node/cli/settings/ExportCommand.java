@@ -10,6 +10,8 @@ import io.usher.node.cli.output.IconText;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Table;
+import io.usher.node.cli.schema.SettingReader;
+import io.usher.node.cli.schema.SettingWriter;
 import io.usher.node.cli.siteconfig.ServedConfig;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -9,6 +9,9 @@ import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.StartConverter.Start;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.schema.SettingReader;
+import io.usher.node.cli.schema.SettingWriter;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Resource;
@@ -120,8 +123,8 @@ final class FileDiff implements DesiredSettings {
     /** The site sorts lists, folds the case of names in them and rounds times; other values it stores as they are. */
     private static boolean mayBeRewritten(List<SettingKey> keys) {
         return keys.stream()
+                .filter(key -> !key.isReference())
                 .map(SettingKey::field)
-                .filter(field -> !SettingReader.isReference(field))
                 .anyMatch(field -> field.isRepeated() || field.getJavaType() == FieldDescriptor.JavaType.MESSAGE);
     }
 
@@ -140,9 +143,9 @@ final class FileDiff implements DesiredSettings {
         Setting.Builder setting = Setting.newBuilder()
                 .setKey(key.name())
                 .setAfter(text(after, key))
-                .addAllAfterItems(SettingWriter.items(key.field(), effectiveValue(after, key)));
+                .addAllAfterItems(SettingWriter.items(key, SettingReader.effectiveValue(after, key)));
         before.ifPresent(object -> setting.setBefore(text(object, key))
-                .addAllBeforeItems(SettingWriter.items(key.field(), effectiveValue(object, key))));
+                .addAllBeforeItems(SettingWriter.items(key, SettingReader.effectiveValue(object, key))));
         return setting.build();
     }
 
@@ -164,7 +167,7 @@ final class FileDiff implements DesiredSettings {
             // A rule is replaced as a whole, and the default of its time is that of the command.
             SettingKey time = wanted.kind().required("for");
             if (!after.hasField(time.field())) {
-                after.setField(time.field(), SettingReader.DEFAULTS.defaultValue(time));
+                after.setField(time.field(), SettingReader.defaultValue(time));
             }
         }
         return after.build() instanceof Resource resource ? kindOf(resource) : after.build();
@@ -201,14 +204,9 @@ final class FileDiff implements DesiredSettings {
 
     private static List<SettingKey> different(DesiredObject wanted, Message before, Message after) {
         return wanted.values().keySet().stream()
-                .filter(key -> !effectiveValue(before, key).equals(effectiveValue(after, key)))
+                .filter(key ->
+                        !SettingReader.effectiveValue(before, key).equals(SettingReader.effectiveValue(after, key)))
                 .toList();
-    }
-
-    /** The value of an object; the default for one that the API would fill in. */
-    private static Object effectiveValue(Message object, SettingKey key) {
-        Object value = SettingReader.of(object, key);
-        return value.equals(SettingReader.unset(key.field())) ? SettingReader.DEFAULTS.defaultValue(key) : value;
     }
 
     private static List<SettingKey> given(DesiredObject wanted) {
@@ -236,7 +234,7 @@ final class FileDiff implements DesiredSettings {
     }
 
     private static String text(Message object, SettingKey key) {
-        Object value = effectiveValue(object, key);
-        return value.equals(SettingReader.unset(key.field())) ? "" : SettingWriter.text(key.field(), value);
+        Object value = SettingReader.effectiveValue(object, key);
+        return value.equals(key.unset()) ? "" : SettingWriter.text(key, value);
     }
 }

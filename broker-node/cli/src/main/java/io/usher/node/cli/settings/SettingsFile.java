@@ -4,11 +4,13 @@ import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Timestamp;
 import io.usher.node.cli.output.IconText;
+import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.cli.settings.DesiredObject.Doubt;
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.NotificationRule.Measure;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleGrant;
@@ -30,7 +32,6 @@ import java.util.stream.Stream;
 
 /** Reads files with settings of a site; several describe it together. Collects everything that is wrong with them. */
 public final class SettingsFile {
-    static final ValueOrigin NOWHERE = new ValueOrigin(ValueOrigin.Source.DEFAULT, "default");
 
     private static final Pattern NEXT_IDENTITY = Pattern.compile(",\\s*+(?=[a-z][a-z-]{0,15}:)");
 
@@ -160,24 +161,20 @@ public final class SettingsFile {
         String place = raw.place().text() + ": " + path + ": ";
         SettingReader reader = new SettingReader(now, doubt -> doubts.add(new Doubt(Optional.of(key), place + doubt)));
         try {
-            Optional<Object> value = reader.read(key, raw).map(given -> withImage(key, given));
+            Optional<Object> value = reader.read(key, raw)
+                    // The name of an image file is relative to the file that contains it.
+                    .map(given -> SettingReader.withImage(
+                            key, given, name -> Path.of(currentFile).resolveSibling(name)));
             if (values.put(key, value) != null) {
                 complaints.add(place + "is given twice; remove one");
             }
-            if (key.image().isPresent()
+            if (SettingReader.image(key).isPresent()
                     && value.filter(icon -> IconText.isTruncated((String) icon)).isPresent()) {
                 warnings.add(place + "the PNG is incomplete, so browsers may not show it; replace it");
             }
         } catch (IllegalArgumentException e) {
             complaints.add(place + e.getMessage());
         }
-    }
-
-    /** The name of an image file is relative to the file that contains it. */
-    private Object withImage(SettingKey key, Object value) {
-        return key.image().isPresent() && value instanceof String name && IconText.isFileName(name)
-                ? key.image().get().read(Path.of(currentFile).resolveSibling(name))
-                : value;
     }
 
     /** Seats and sessions need an explicit threshold; for lost hosts and stopped schedules it defaults to 0. */
@@ -216,8 +213,8 @@ public final class SettingsFile {
     private void role(String word, RawValue raw) {
         List<RawValue> identities = raw instanceof RawValue.Items items ? items.items() : List.of(raw);
         try {
-            EnumValueDescriptor role =
-                    SettingReader.word(RoleGrant.getDescriptor().findFieldByNumber(RoleGrant.ROLE_FIELD_NUMBER), word);
+            EnumValueDescriptor role = SettingReader.word(
+                    new SettingKey(RoleGrant.getDescriptor().findFieldByNumber(RoleGrant.ROLE_FIELD_NUMBER)), word);
             for (RawValue identity : identities) {
                 if (!(identity instanceof RawValue.Scalar scalar)) {
                     complaints.add(identity.place(), "roles." + word, "identities such as cn:alice", identity.found());

@@ -1,6 +1,7 @@
 package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.Host;
@@ -13,59 +14,28 @@ import io.usher.proto.v1.Site;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** The sections of a settings file, in the order in which their objects are made. */
 public enum SettingsKind {
     /** Settings of the site itself. */
-    SITE(
-            "",
-            Site.getDefaultInstance(),
-            Map.of(
-                    "host-lease", "8s",
-                    "lost-after", "12s",
-                    "reconnect-match", "user",
-                    "over-user-session-limit", "warn-user-and-refuse",
-                    "user-domains", "drop")),
+    SITE("", Site.getDefaultInstance()),
     /** How the portal presents the site. */
-    BRANDING("", Branding.getDefaultInstance(), Map.of()),
+    BRANDING("", Branding.getDefaultInstance()),
     /** Folders of resources. */
-    FOLDERS("folders", Folder.getDefaultInstance(), Map.of("state", "enabled", "default-rule", "allow")),
+    FOLDERS("folders", Folder.getDefaultInstance()),
     /** Pools. */
-    POOLS(
-            "pools",
-            Pool.getDefaultInstance(),
-            Map.ofEntries(
-                    Map.entry("method", "resource-based"),
-                    Map.entry("counters", "sessions,memory,cpu"),
-                    Map.entry("counter-weights", "sessions=100,memory=100,cpu=100"),
-                    Map.entry("one-session-per-user", "true"),
-                    Map.entry("over-user-session-limit", "warn-user-and-refuse"),
-                    Map.entry("ticket-lifetime", "30s"),
-                    Map.entry("scale-up-percent", "80"),
-                    Map.entry("scale-down-percent", "30"),
-                    Map.entry("scale-hold-time", "10m"),
-                    Map.entry("dedicated", "off"),
-                    Map.entry("stop-delay", "15m"),
-                    Map.entry("start-timeout", "5m"),
-                    Map.entry("prelaunch-hold", "10m"))),
+    POOLS("pools", Pool.getDefaultInstance()),
     /** Published desktops and applications. */
-    RESOURCES(
-            "resources",
-            Resource.getDefaultInstance(),
-            Map.of(
-                    "state", "enabled",
-                    "over-concurrent-user-limit", "warn-user-and-refuse",
-                    "default-rule", "allow")),
+    RESOURCES("resources", Resource.getDefaultInstance()),
     /** Maintenance of pools. */
-    SCHEDULES("schedules", Schedule.getDefaultInstance(), Map.of()),
+    SCHEDULES("schedules", Schedule.getDefaultInstance()),
     /** Rules of notifications. */
-    NOTIFICATIONS("notificationRules", NotificationRule.getDefaultInstance(), Map.of("for", "5m")),
+    NOTIFICATIONS("notificationRules", NotificationRule.getDefaultInstance()),
     /** Identities by role. */
-    ROLES("roles", RoleGrant.getDefaultInstance(), Map.of()),
+    ROLES("roles", RoleGrant.getDefaultInstance()),
     /** Settings of hosts; their agents create them. */
-    HOSTS("hosts", Host.getDefaultInstance(), Map.of("logon-control", "enabled"));
+    HOSTS("hosts", Host.getDefaultInstance());
 
     private final String collection;
     private final Message empty;
@@ -73,10 +43,10 @@ public enum SettingsKind {
     @SuppressWarnings("ImmutableEnumChecker") // The list cannot be changed.
     private final List<SettingKey> keys;
 
-    SettingsKind(String collection, Message empty, Map<String, String> defaultValues) {
+    SettingsKind(String collection, Message empty) {
         this.collection = collection;
         this.empty = empty;
-        this.keys = SettingKey.of(empty.getDescriptorForType(), defaultValues);
+        this.keys = SettingKey.of(empty.getDescriptorForType());
     }
 
     /** Name of the section. */

@@ -1,11 +1,10 @@
 package io.usher.node.cli.settings;
 
-import com.google.api.FieldBehavior;
-import com.google.api.FieldBehaviorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.siteconfig.ServedConfig;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.Pool;
@@ -98,11 +97,9 @@ public final class SettingsSource {
 
     /** Whether a field is not set by administrators, or tells one site from the other. */
     static boolean isOwn(FieldDescriptor field) {
-        boolean isOutputOnly = field.getOptions()
-                .getExtension(FieldBehaviorProto.fieldBehavior)
-                .contains(FieldBehavior.OUTPUT_ONLY);
-        boolean isNameOfSite = field.getContainingType().equals(Site.getDescriptor())
-                && field.getNumber() == Site.DISPLAY_NAME_FIELD_NUMBER;
-        return isOutputOnly || isNameOfSite || field.getName().equals("etag");
+        SettingKey key = new SettingKey(field);
+        return key.isOutputOnly()
+                || key.declared().getSiteSpecific()
+                || field.getName().equals("etag");
     }
 }

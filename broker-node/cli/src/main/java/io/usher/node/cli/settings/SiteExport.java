@@ -2,6 +2,9 @@ package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.schema.SettingReader;
+import io.usher.node.cli.schema.SettingWriter;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.NotificationRule;
 import io.usher.proto.v1.NotificationRule.Measure;
@@ -50,11 +53,10 @@ final class SiteExport {
     private Map<String, Object> settings(SettingsKind kind, Message object) {
         Map<String, Object> settings = new LinkedHashMap<>();
         for (SettingKey key : kind.keys()) {
-            Object value = SettingReader.of(object, key);
-            boolean isDefault = value.equals(SettingReader.unset(key.field()))
-                    || value.equals(SettingReader.DEFAULTS.defaultValue(key));
-            if ((!isDefault || isRequired(object, key)) && !isImplied(object, key) && !LEFT_OUT.contains(key.name())) {
-                settings.put(key.name(), SettingWriter.write(key.field(), value));
+            if ((SettingReader.isSet(object, key) || isRequired(object, key))
+                    && !isImplied(object, key)
+                    && !LEFT_OUT.contains(key.name())) {
+                settings.put(key.name(), SettingWriter.write(key, key.valueIn(object)));
             }
         }
         return settings;
@@ -70,7 +72,7 @@ final class SiteExport {
     /** The command line says which kind of resource it is, and an agent which pool its host is in. */
     private static boolean isImplied(Message object, SettingKey key) {
         if (object instanceof Host host) {
-            return SettingKey.isPoolOfHost(key.field())
+            return key.field().getNumber() == Host.POOL_FIELD_NUMBER
                     && host.getAgentlessAddress().isEmpty();
         }
         return object instanceof Resource && key.field().getNumber() == Resource.KIND_FIELD_NUMBER;

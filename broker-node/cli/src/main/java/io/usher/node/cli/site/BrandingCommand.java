@@ -4,29 +4,23 @@ import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.image.ImageKind;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Column;
-import io.usher.node.cli.output.IconText;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
+import io.usher.node.cli.output.table.SettingColumns;
+import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.PartialUpdate;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.GetBrandingRequest;
 import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateBrandingResponse;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The verbs for the branding of the portal. */
 @Command(
@@ -36,16 +30,16 @@ import picocli.CommandLine.TypeConversionException;
 @Subcommands({BrandingCommand.Get.class, BrandingCommand.Update.class})
 public final class BrandingCommand extends CommandGroup {
 
-    private static final TableLayout<Branding> TABLE = new TableLayout<>(
+    private static final SettingColumns<Branding> SETTINGS = new SettingColumns<>(Branding.getDescriptor());
+
+    private static final TableLayout<Branding> TABLE = SETTINGS.layout(
             Branding::getName,
             List.of(
-                    Column.of("TITLE", Branding::getTitle),
-                    Column.of("LOGO", branding -> IconText.readable(branding.getLogo())),
-                    Column.of("COLOR", Branding::getColor),
-                    Column.of(
-                            "SIGN-IN-NOTICE",
-                            branding -> branding.getSignInNotice().replace('\n', ' ')),
-                    Column.of("HELP-DESK", Branding::getHelpDesk),
+                    SETTINGS.of("TITLE"),
+                    SETTINGS.of("LOGO"),
+                    SETTINGS.of("COLOR"),
+                    SETTINGS.of("SIGN-IN-NOTICE"),
+                    SETTINGS.of("HELP-DESK"),
                     Column.wide("ETAG", Branding::getEtag)));
 
     /** Shows the branding. */
@@ -77,30 +71,8 @@ public final class BrandingCommand extends CommandGroup {
             })
     static final class Update extends ChangeCommand {
 
-        @Option(names = "--title", paramLabel = "TEXT", description = "The name that users see, up to 64 characters.")
-        private Optional<String> title = Optional.empty();
-
-        @Option(
-                names = "--logo",
-                paramLabel = "FILE",
-                converter = LogoConverter.class,
-                description = "A PNG or JPEG file, which is scaled down if necessary, or none.")
-        private Optional<String> logo = Optional.empty();
-
-        @Option(names = "--color", paramLabel = "COLOR", description = "The accent color, such as '#00558c'.")
-        private Optional<String> color = Optional.empty();
-
-        @Option(
-                names = "--sign-in-notice",
-                paramLabel = "TEXT",
-                description = "Shown on the sign-in page, up to 2,000 characters.")
-        private Optional<String> notice = Optional.empty();
-
-        @Option(
-                names = "--help-desk",
-                paramLabel = "CONTACT",
-                description = "How users reach the help desk, such as a phone number, an email address or a URL.")
-        private Optional<String> helpDesk = Optional.empty();
+        @Mixin
+        private final SettingOptions settings = new SettingOptions(Branding.getDescriptor());
 
         @Mixin
         private PartialUpdate update;
@@ -108,29 +80,11 @@ public final class BrandingCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             Branding.Builder branding = Branding.newBuilder().setName("branding");
-            Fields fields = new Fields()
-                    .set("title", title, branding::setTitle)
-                    .set("logo", logo, branding::setLogo)
-                    .set("color", color, branding::setColor)
-                    .set("sign_in_notice", notice, branding::setSignInNotice)
-                    .set("help_desk", helpDesk, branding::setHelpDesk);
             UpdateBrandingResponse response =
-                    update.send(broker, SiteServiceGrpc.getUpdateBrandingMethod(), branding, fields);
+                    update.send(broker, SiteServiceGrpc.getUpdateBrandingMethod(), branding, settings.fill(branding));
             printer.one(response, response.getBranding(), TABLE);
             printer.summary(ChangeVerb.UPDATE, "the branding");
             return ExitCode.DONE;
-        }
-    }
-
-    /** Reads an image file into a data URL. */
-    static final class LogoConverter implements ITypeConverter<String> {
-        @Override
-        public String convert(String value) {
-            try {
-                return value.isEmpty() || value.equals("none") ? "" : ImageKind.LOGO.read(Path.of(value));
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
         }
     }
 }

@@ -1,7 +1,8 @@
 // Who may use a resource or a folder: some groups, or rules as the option --rule takes them. See form.js.
+import { declared } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { isSame, partOf } from "./form.js";
-import { TEXT, choice, linesOf } from "./kinds.js";
+import { choice, linesOf } from "./kinds.js";
 import { option } from "./shell.js";
 import { plain } from "./words.js";
 
@@ -18,8 +19,6 @@ const EXAMPLE = "office: allow; group=staff|interns; not client-address=10.9.0.0
 export const EVERYONE = { filterRules: [], defaultEffect: ALLOW };
 
 const EFFECT = choice("FILTER_EFFECT_", { ALLOW: "Allow", DENY: "Deny" });
-const STATE = choice("STATE_",
-  { ENABLED: "Available", MAINTENANCE: "In maintenance (visible, cannot be opened)", DISABLED: "Hidden" });
 
 /** @type {import("./kinds.js").Kind<Rule[]>} */
 const RULES = {
@@ -32,12 +31,9 @@ const RULES = {
   options: (flag, rules) => rules.length > 0 ? rules.map((rule) => option(flag, ruleText(rule))) : "--no-rules"
 };
 
-/** @type {import("./form.js").Settings<"Resource" | "Folder">} */
-export const AVAILABILITY = [
-  ["state", "State", STATE, "state"],
-  ["maintenanceMessage", "Message for users", TEXT, "maintenance-message",
-    { when: ({ state }) => state === "STATE_MAINTENANCE" }]
-];
+/** Folders have the same. */
+export const AVAILABILITY = declared("Resource",
+  { state: {}, maintenanceMessage: { when: ({ state }) => state === "STATE_MAINTENANCE" } });
 
 /**
  * The groups that alone have access, none for everyone; null if the rules say more than that.

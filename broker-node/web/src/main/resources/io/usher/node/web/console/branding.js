@@ -1,11 +1,11 @@
 // How the portal presents the site, and the change of that. See dialog.js and form.js.
 import { ask } from "./api.js";
+import { declared } from "./declared.js";
 import { offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, renew } from "./dom.js";
 import { valuesOf } from "./controls.js";
 import { update } from "./form.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
-import { TEXT } from "./kinds.js";
 import { option } from "./shell.js";
 
 /** @typedef {{ title: string, logo: string, color: string, signInNotice: string, helpDesk: string }} Branding */
@@ -29,14 +29,12 @@ export function show(branding) {
 
 /** @param {Branding & { etag: string }} branding */
 export function editBranding(branding) {
-  /** @type {import("./form.js").Settings<"Branding">} */
   const settings = [
-    ["title", "Name", TEXT, "title", { longest: 64 }],
-    logoPart(branding.logo),
-    ["color", "Colour", TEXT, "color", { longest: 7, hint: "Such as #0b5394." }],
-    ["signInNotice", "Sign-in notice", TEXT, "sign-in-notice", { kind: "lines", longest: 2000 }],
-    ["helpDesk", "Help-desk contact", TEXT, "help-desk",
-      { longest: 200, hint: "A phone number, an email address or a URL." }]
+    ...declared("Branding", { title: {} }), logoPart(branding.logo),
+    ...declared("Branding", {
+      color: { longest: 7, hint: "Such as #0b5394." }, signInNotice: { kind: "lines" },
+      helpDesk: { hint: "A phone number, an email address or a URL." }
+    })
   ];
   const change = update("branding", { ...branding, name: "branding" }, ["branding", "update"], settings);
   return {

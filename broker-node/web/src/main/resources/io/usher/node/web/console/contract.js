@@ -57,6 +57,7 @@ export const CALLS = {
   "SiteService/GetBranding": ["consistency"],
   "SiteService/GetSecuritySettings": ["consistency"],
   "SiteService/GetSite": ["consistency"],
+  "UserService/GetKnownGroups": [],
   "UserService/ListUsers": ["userContains", "withoutSecondFactor", "pageSize", "pageToken", "consistency"],
   "WhatIfService/Forecast": ["suppositions", "usersReturn", "logon", "logonCount", "consistency"],
 };
@@ -86,6 +87,7 @@ export const ROLES = {
   "AuditService/RevertChange": ["ROLE_ADMIN"],
   "ReportService/ListAccessEvents": ["ROLE_ADMIN", "ROLE_REPORTER"],
   "ReportService/ListSignInProblems": ["ROLE_ADMIN", "ROLE_OPERATOR", "ROLE_REPORTER"],
+  "UserService/GetKnownGroups": ["ROLE_ADMIN"],
   "NotificationService/SetNotificationRule": ["ROLE_ADMIN"],
   "NotificationService/DeleteNotificationRule": ["ROLE_ADMIN"],
   "PoolService/CreatePool": ["ROLE_ADMIN"],
@@ -259,8 +261,11 @@ export const MESSAGES = {
     "sharedAddress": "SharedAddress", "conditions": "SiteCondition[]",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "GetKnownGroupsResponse": {"header": "ResponseHeader", "groups": "text[]", "truncated": "flag"},
   "GetLoadHistoryResponse": {"header": "ResponseHeader", "step": "span", "intervals": "LoadInterval[]"},
-  "GetSecuritySettingsResponse": {"header": "ResponseHeader", "securitySettings": "SecuritySettings"},
+  "GetSecuritySettingsResponse": {
+    "header": "ResponseHeader", "securitySettings": "SecuritySettings", "effectivePortalUrl": "text",
+  },
   "GetSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "GetSiteConfigResponse": {"header": "ResponseHeader", "config": "SiteConfig"},
   "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
@@ -499,4 +504,329 @@ export const MESSAGES = {
     "linkExpireTime": "time",
   },
   "VirtualIpStatus": {"state": "text", "subnets": "text[]", "held": "span", "addresses": "text[]"},
+};
+
+// The declarations of the settings that have a label, with the name of the option and the field's comment.
+export const SETTINGS = {
+  "Branding.title": {
+    label: "Name", max: "64", option: "title",
+    comment: "The name that users see, such as that of the organization, in one line.",
+  },
+  "Branding.color": {label: "Colour", option: "color", comment: "The accent color, as #rrggbb."},
+  "Branding.signInNotice": {
+    label: "Sign-in notice", max: "2000", option: "sign-in-notice",
+    comment: "Shown on the sign-in page, in one or more lines.",
+  },
+  "Branding.helpDesk": {
+    label: "Help-desk contact", max: "200", option: "help-desk",
+    comment: "How users reach the help desk, such as a phone number, an email address or a URL, in one line.",
+  },
+  "Folder.displayName": {label: "Display name", max: "512", option: "display-name", comment: "Name that users see."},
+  "Folder.state": {
+    label: "State", default: "enabled", option: "state",
+    constants: ["STATE_UNSPECIFIED","STATE_ENABLED","STATE_DISABLED","STATE_MAINTENANCE"],
+    comment: "State of everything in it, where that is not stricter itself. Disabled hides it.",
+  },
+  "Folder.maintenanceMessage": {
+    label: "Message for users", max: "512", option: "maintenance-message",
+    comment: "Message for users during maintenance.",
+  },
+  "Host.description": {label: "Description", max: "512", option: "description", comment: "Free-form description."},
+  "Host.weight": {
+    label: "Weight", min: "1", max: "10000", unset: "inherit", option: "weight",
+    comment: "Share of the load relative to other hosts.",
+  },
+  "Host.maxSessions": {
+    label: "Seats", min: "1", max: "100000", unset: "inherit", option: "max-sessions",
+    comment: "Maximum number of sessions (seats) on this host.",
+  },
+  "Host.lingerTimeout": {
+    label: "Linger timeout", max: "30d", unset: "inherit", zero: "never", option: "linger-timeout",
+    comment: "How long an application session is kept after its last application closes or its client disconnects, in whole seconds.",
+  },
+  "Host.disconnectedTimeout": {
+    label: "Disconnected timeout", max: "30d", unset: "inherit", zero: "never", option: "disconnected-timeout",
+    comment: "How long a disconnected session of any kind is kept, in whole seconds.",
+  },
+  "Host.labels": {
+    option: "label", clearOption: "no-labels", label: "Labels", max: "16",
+    comment: "Labels that resources can require or prefer, with different keys.",
+  },
+  "Host.agentlessAddress": {
+    label: "Address", option: "agentless-address",
+    comment: "RDP address of an agentless host, to which gateways proxy connections. Empty for a host with an agent.",
+  },
+  "Pool.description": {label: "Description", max: "512", option: "description", comment: "Free-form description."},
+  "Pool.method": {
+    label: "Load-balancing method", default: "resource-based", option: "method",
+    constants: ["BALANCING_METHOD_UNSPECIFIED","BALANCING_METHOD_RESOURCE_BASED","BALANCING_METHOD_ROUND_ROBIN","BALANCING_METHOD_LEAST_SESSIONS","BALANCING_METHOD_BREADTH_FIRST","BALANCING_METHOD_DEPTH_FIRST","BALANCING_METHOD_WEIGHTED"],
+    comment: "Load-balancing method.",
+  },
+  "Pool.oneSessionPerUser": {
+    label: "One session per user", default: "true", option: "one-session-per-user",
+    comment: "Whether a user always gets the existing session in the pool back instead of a second one.",
+  },
+  "Pool.maxSessionsPerHost": {
+    label: "Seats per host", min: "1", max: "100000", unset: "inherit", option: "max-sessions-per-host",
+    comment: "Maximum number of sessions (seats) on a host without a setting of its own.",
+  },
+  "Pool.ticketLifetime": {
+    label: "Ticket lifetime", default: "30s", min: "1s", max: "60s", option: "ticket-lifetime",
+    comment: "How long a ticket is valid.",
+  },
+  "Pool.hostWeight": {
+    label: "Host weight", min: "1", max: "10000", unset: "inherit", option: "host-weight",
+    comment: "Weight (share of the load) of a host without a setting of its own.",
+  },
+  "Pool.minOpenHosts": {
+    label: "Minimum of open hosts", max: "20000", option: "min-open-hosts",
+    comment: "Minimum number of hosts that draining and disabling leave open, unless they explicitly allow fewer. A host is open if it is up and accepts new sessions.",
+  },
+  "Pool.reconnectMatch": {
+    label: "Reconnect by", unset: "inherit", option: "reconnect-match",
+    constants: ["RECONNECT_MATCH_UNSPECIFIED","RECONNECT_MATCH_USER","RECONNECT_MATCH_USER_AND_ADDRESS"],
+    comment: "How a reconnecting user is matched to one of several disconnected sessions. Has no effect with one session per user.",
+  },
+  "Pool.userSessionLimit": {
+    label: "Sessions per user", max: "1000", zero: "no limit", option: "user-session-limit",
+    comment: "Maximum number of live sessions of one user in the pool.",
+  },
+  "Pool.overUserSessionLimit": {
+    label: "At a user's session limit", default: "warn-user-and-refuse", option: "over-user-session-limit",
+    constants: ["OVER_LIMIT_POLICY_UNSPECIFIED","OVER_LIMIT_POLICY_WARN_USER_AND_REFUSE","OVER_LIMIT_POLICY_WARN_USER_AND_START","OVER_LIMIT_POLICY_NOTIFY_ADMINISTRATORS_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_REFUSE"],
+    comment: "What happens at that limit.",
+  },
+  "Pool.lingerTimeout": {
+    label: "Linger timeout", max: "30d", unset: "inherit", zero: "never", option: "linger-timeout",
+    comment: "How long an application session is kept after its last application closes or its client disconnects, in whole seconds.",
+  },
+  "Pool.disconnectedTimeout": {
+    label: "Disconnected timeout", max: "30d", unset: "inherit", zero: "never", option: "disconnected-timeout",
+    comment: "How long a disconnected session of any kind is kept, in whole seconds.",
+  },
+  "Pool.idleTimeout": {
+    label: "Idle timeout", min: "10s", max: "7d", unset: "never", option: "idle-timeout",
+    comment: "Time without input after which a user is disconnected, with a warning before.",
+  },
+  "Pool.dedicated": {
+    label: "Dedicated hosts", default: "off", option: "dedicated",
+    constants: ["DEDICATION_UNSPECIFIED","DEDICATION_OFF","DEDICATION_USER","DEDICATION_DEVICE"],
+    comment: "Whether each user or device has a host of its own. An owner is bound to a host on first use and gets no other one afterwards, and the host accepts no one else.",
+  },
+  "Pool.bindingUnused": {
+    label: "Release an unused host after", min: "1m", max: "3650d", unset: "never", option: "binding-unused",
+    comment: "Time without a session on its host after which a binding is deleted.",
+  },
+  "Pool.sessionSharing": {
+    label: "A user's applications share a session", option: "session-sharing",
+    comment: "Whether a user's applications share a session, if its host may serve them all. An application whose users are counted keeps its own. Has no effect with one session per user.",
+  },
+  "Pool.prelaunchHold": {
+    label: "Prelaunch hold time", default: "10m", min: "1m", max: "24h", option: "prelaunch-hold",
+    comment: "How long a prelaunched session is held.",
+  },
+  "Pool.autoPower": {
+    label: "Start and stop hosts with demand", option: "auto-power",
+    comment: "Whether hosts with a machine start and stop with demand. New sessions then go to the hosts that keep running, up to a load ceiling; at feature level 4, to the fullest host.",
+  },
+  "Pool.minRunningHosts": {
+    label: "Hosts that always run", max: "20000", option: "min-running-hosts",
+    comment: "Number of hosts that auto-power keeps running at all times.",
+  },
+  "Pool.spareSeats": {
+    label: "Spare seats", max: "1000000", option: "spare-seats",
+    comment: "Number of free seats that auto-power keeps ready.",
+  },
+  "Pool.stopDelay": {
+    label: "Stop delay", default: "15m", max: "7d", option: "stop-delay",
+    comment: "How long a host keeps running after it was last needed.",
+  },
+  "Pool.startTimeout": {
+    label: "Start timeout", default: "5m", min: "1s", max: "1h", option: "start-timeout",
+    comment: "How long a host may take to come up before its start counts as failed.",
+  },
+  "Pool.scheduledMinimums": {
+    option: "scheduled-minimum", clearOption: "no-scheduled-minimums", label: "Scheduled minimums", max: "32",
+    comment: "Number of hosts that auto-power keeps running at certain times. The highest applies where they overlap.",
+  },
+  "Pool.holidays": {
+    option: "holiday", clearOption: "no-holidays", label: "Holidays", max: "128",
+    comment: "Days without scheduled minimums, such as 2027-05-06. From feature level 5 on, also a yearly date such as 12-25, and an inclusive range of either, such as 12-24..01-01.",
+  },
+  "Pool.timeZone": {
+    label: "Time zone", option: "time-zone",
+    comment: "Time zone of scheduled minimums and holidays, such as Europe/Berlin; empty for UTC.",
+  },
+  "Pool.resetAfterLogOff": {
+    label: "Reset each host to its snapshot after log-off", option: "reset-after-log-off",
+    comment: "Whether a host takes one session and is then reset to its snapshot, which discards all changes on it.",
+  },
+  "Pool.stopAgentless": {
+    label: "Stop and reset agentless hosts too", option: "stop-agentless",
+    comment: "Whether agentless hosts are stopped and reset too, although they may have sessions that Usher cannot see.",
+  },
+  "Resource.displayName": {label: "Display name", max: "512", option: "display-name", comment: "Name that users see."},
+  "Resource.state": {
+    label: "State", default: "enabled", option: "state",
+    constants: ["STATE_UNSPECIFIED","STATE_ENABLED","STATE_DISABLED","STATE_MAINTENANCE"],
+    comment: "Whether it can be used.",
+  },
+  "Resource.maintenanceMessage": {
+    label: "Message for users", max: "512", option: "maintenance-message",
+    comment: "Message for users during maintenance.",
+  },
+  "Resource.commandLine": {
+    label: "Command line", max: "255", option: "command-line",
+    comment: "Command line that starts an application; empty for a desktop. RDP limits its length.",
+  },
+  "Resource.concurrentUserLimit": {
+    label: "Concurrent users", max: "10000000", zero: "no limit", option: "concurrent-user-limit",
+    comment: "Maximum number of users who may have it open at a time. A user counts once, from the first opening until the session ends.",
+  },
+  "Resource.overConcurrentUserLimit": {
+    label: "When all are in use", default: "warn-user-and-refuse", option: "over-concurrent-user-limit",
+    constants: ["OVER_LIMIT_POLICY_UNSPECIFIED","OVER_LIMIT_POLICY_WARN_USER_AND_REFUSE","OVER_LIMIT_POLICY_WARN_USER_AND_START","OVER_LIMIT_POLICY_NOTIFY_ADMINISTRATORS_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_REFUSE"],
+    comment: "What happens at that limit.",
+  },
+  "Resource.requiredLabels": {
+    option: "require-label", clearOption: "no-required-labels", label: "Required labels", max: "8",
+    comment: "Labels that a host must have to serve it, all of them, with different keys.",
+  },
+  "Resource.preferredLabels": {
+    option: "prefer-label", clearOption: "no-preferred-labels", label: "Preferred labels", max: "8",
+    comment: "Labels that a host should have, in order of preference. The first one that a host with a free seat has narrows the choice.",
+  },
+  "Resource.preferClientZone": {
+    label: "Prefer hosts in the client's zone", option: "prefer-client-zone",
+    comment: "Whether hosts in the client's zone, as the site's client zones define it, come before all other preferences.",
+  },
+  "Resource.blockedTransfers": {
+    option: "block-transfer", clearOption: "no-block-transfers", label: "Block",
+    constants: ["TRANSFER_UNSPECIFIED","TRANSFER_CLIPBOARD_TO_HOST","TRANSFER_CLIPBOARD_FROM_HOST","TRANSFER_FILES_TO_HOST","TRANSFER_FILES_FROM_HOST"],
+    comment: "What must not pass between a user's device and the session. The portal enforces it, so a resource that blocks anything opens only in a browser tab.",
+  },
+  "Resource.multipleMonitors": {
+    label: "Use all monitors", option: "multiple-monitors",
+    comment: "Whether its .rdp files ask the client to use all of its monitors. A tab uses one.",
+  },
+  "Resource.microphone": {
+    label: "Use the microphone", option: "microphone",
+    comment: "Whether its .rdp files ask the client to pass on its microphone. A tab has none.",
+  },
+  "SecuritySettings.strict": {
+    label: "Strict mode", negatable: true, option: "strict",
+    comment: "Whether the rules apply that could lock out users or programs of an upgraded site. The manual lists them.",
+  },
+  "SecuritySettings.hostAccountRoles": {
+    label: "Give roles to host accounts", negatable: true, option: "host-account-roles",
+    comment: "Whether users who sign in with a host account get roles on a strict site, although root on any host can create such an account.",
+  },
+  "SecuritySettings.groupsFollowDomains": {
+    label: "Treat groups' domains like users' domains", negatable: true, option: "groups-follow-domains",
+    comment: "Whether the site's rule for the domains of users applies to groups in all access rules and roles. Otherwise it applies only where membership counts against the user.",
+  },
+  "SecuritySettings.restrictAuditors": {
+    label: "Show sign-ins only to auditors who are reporters", negatable: true, option: "restrict-auditors",
+    comment: "Whether auditors need the role reporter to read sign-ins and decisions.",
+  },
+  "SecuritySettings.signInLifetime": {
+    label: "Sign-in lifetime", default: "12h", min: "5m", max: "30d", option: "sign-in-lifetime",
+    comment: "How long a sign-in lasts at most.",
+  },
+  "SecuritySettings.signInIdleTimeout": {
+    label: "Sign-in idle timeout", default: "never", min: "5m", max: "30d", zero: "never",
+    option: "sign-in-idle-timeout", comment: "How long a sign-in lasts without use.",
+  },
+  "SecuritySettings.accessRecordRetentionDays": {
+    label: "Days to keep the access record", default: "400", min: "1", max: "3660", option: "access-record-retention",
+    comment: "Number of days for which the access record is kept.",
+  },
+  "SecuritySettings.secondFactorRequired": {
+    label: "Require a second factor", words: ["off","required"], option: "second-factor",
+    comment: "Whether users need an authenticator app or a passkey to reach a desktop or the console.",
+  },
+  "SecuritySettings.enrollEndTime": {
+    label: "Self-enrollment ends on", unset: "always", option: "enroll-until",
+    comment: "Until when users may enroll their first second factor without a link of the help desk.",
+  },
+  "SecuritySettings.secondFactorExemptNetworks": {
+    label: "Exempt networks", max: "64", unset: "none", option: "second-factor-exempt",
+    comment: "Networks whose clients need no second factor, such as 10.0.0.0/8.",
+  },
+  "SecuritySettings.secondFactorClaims": {
+    label: "Accepted OIDC claims", max: "64", unset: "none", option: "second-factor-claims",
+    comment: "Claims of an OpenID Connect provider that each count as a second factor: acr=VALUE or amr=VALUE.",
+  },
+  "SecuritySettings.portalUrl": {
+    label: "Portal URL", option: "portal-url",
+    comment: "Address of the portal in links, https://HOST or https://HOST:PORT. If it is empty, links have the portal's first name, or else the site's address.",
+  },
+  "SecuritySettings.verifyAgentlessHosts": {
+    label: "Verify the certificates of agentless hosts", negatable: true, option: "verify-agentless-hosts",
+    comment: "Whether the certificates of agentless hosts are recorded, and unproven changes refused.",
+  },
+  "SecuritySettings.preventLockouts": {
+    label: "Refuse revocations that lock everyone out", negatable: true, option: "prevent-lockouts",
+    comment: "Whether a revocation that locks everyone out is refused unless it explicitly allows a lockout.",
+  },
+  "SecuritySettings.closeTunnels": {
+    label: "Disconnect RDP clients when their sign-in ends", negatable: true, option: "close-tunnels",
+    comment: "Whether an RDP client's tunnel closes when its sign-in ends or its account is disabled. Applies to tunnels that open from now on.",
+  },
+  "Site.displayName": {label: "Site name", max: "512", option: "display-name", comment: "Display name of the site."},
+  "Site.hostLease": {
+    label: "Host lease", default: "8s", min: "1s", max: "1h", option: "host-lease",
+    comment: "How long an agent may accept users after a ping that the primary confirmed.",
+  },
+  "Site.lostAfter": {
+    label: "Mark a silent host as lost after", default: "12s", max: "2h", option: "lost-after",
+    comment: "Time without contact after which a host is marked lost. At least a tenth more than the lease.",
+  },
+  "Site.hostWeight": {
+    label: "Host weight", max: "10000", unset: "inherit", zero: "the default, 100", option: "host-weight",
+    comment: "Weight (share of the load) of a host, unless it or its pool sets one.",
+  },
+  "Site.maxSessionsPerHost": {
+    label: "Seats per host", max: "100000", unset: "inherit", zero: "the default, 250", option: "max-sessions-per-host",
+    comment: "Maximum number of sessions (seats) on a host, unless it or its pool sets one.",
+  },
+  "Site.pendingLogonLimit": {
+    label: "Pending logons per host", max: "100000", unset: "inherit", zero: "no limit", option: "pending-logon-limit",
+    comment: "Maximum number of pending sessions on a host, unless it or its pool sets one.",
+  },
+  "Site.reconnectMatch": {
+    label: "Reconnect by", default: "user", unset: "inherit", option: "reconnect-match",
+    constants: ["RECONNECT_MATCH_UNSPECIFIED","RECONNECT_MATCH_USER","RECONNECT_MATCH_USER_AND_ADDRESS"],
+    comment: "How users are matched to their disconnected sessions, unless the pool sets it.",
+  },
+  "Site.userSessionLimit": {
+    label: "Sessions per user", max: "1000", zero: "no limit", option: "user-session-limit",
+    comment: "Maximum number of live sessions of one user in the whole site.",
+  },
+  "Site.overUserSessionLimit": {
+    label: "At a user's session limit", default: "warn-user-and-refuse", option: "over-user-session-limit",
+    constants: ["OVER_LIMIT_POLICY_UNSPECIFIED","OVER_LIMIT_POLICY_WARN_USER_AND_REFUSE","OVER_LIMIT_POLICY_WARN_USER_AND_START","OVER_LIMIT_POLICY_NOTIFY_ADMINISTRATORS_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_START","OVER_LIMIT_POLICY_NOTIFY_BOTH_AND_REFUSE"],
+    comment: "What happens at that limit.",
+  },
+  "Site.lingerTimeout": {
+    label: "Linger timeout", max: "30d", unset: "inherit", zero: "never", option: "linger-timeout",
+    comment: "How long an application session is kept after its last application closes or its client disconnects, in whole seconds. Applies unless the host or its pool sets it. No limit by default.",
+  },
+  "Site.disconnectedTimeout": {
+    label: "Disconnected timeout", max: "30d", unset: "inherit", zero: "never", option: "disconnected-timeout",
+    comment: "How long a disconnected session of any kind is kept, in whole seconds. Applies unless the host or its pool sets it. No limit by default.",
+  },
+  "Site.clientZones": {
+    option: "client-zone", clearOption: "no-client-zones", label: "Client zones", max: "256",
+    comment: "Zones of clients by their addresses. The first matching network is used.",
+  },
+  "Site.userDomains": {
+    label: "Domains in user names", default: "drop", option: "user-domains",
+    constants: ["USER_DOMAINS_UNSPECIFIED","USER_DOMAINS_DROP","USER_DOMAINS_KEEP"],
+    comment: "Whether vera, CORP\\vera and vera@corp.example are one user. Keep domains if people in different domains share a name. Below feature level 3, names are one user only if they differ in nothing but case.",
+  },
+  "Site.domainAliases": {
+    option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64",
+    comment: "Other names of domains, each alias once. Only if domains are kept.",
+  },
 };

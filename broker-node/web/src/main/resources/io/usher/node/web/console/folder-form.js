@@ -1,8 +1,9 @@
 // Changes of the folders in which resources are published. See dialog.js and form.js.
 import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
+import { declared } from "./declared.js";
 import { idField } from "./fields.js";
 import { jsonOf, optionsOf, partOf, update } from "./form.js";
-import { TEXT, reference } from "./kinds.js";
+import { reference } from "./kinds.js";
 import { id } from "./words.js";
 
 /** @typedef {import("./controls.js").Values} Values */
@@ -48,12 +49,12 @@ export function deleteFolder({ name }) {
 /**
  * @param {Folder} folder
  * @param {Folder[]} folders
- * @returns {import("./form.js").Settings<"Folder">}
+ * @returns {import("./form.js").Entry[]}
  */
 function settings(folder, folders) {
   const others = folders.filter(({ name }) => name !== folder.name);
   return [
-    ["displayName", "Display name", TEXT, "display-name"],
+    ...declared("Folder", { displayName: {} }),
     ["parent", "Parent folder", reference(others, folder.parent), "parent", { when: () => others.length > 0 }],
     access(folder)
   ];

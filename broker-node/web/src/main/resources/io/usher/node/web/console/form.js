@@ -1,31 +1,22 @@
 /*
- * Builds the change of an API object (see dialog.js) from a list of settings. A setting is one line, such as
+ * Builds the change of an API object (see dialog.js) from a list of settings. A setting looks like
  *
  *   ["spareSeats", "Spare seats", NUMBER, "spare-seats", { hint: "…" }]
  *
  * with the API's field, the label, the kind (see kinds.js), the option of the command, and more about the control.
- * The control, the request with its update mask, and the equivalent command all follow from it.
+ * The control, the request with its update mask, and the equivalent command all follow from it. declared.js makes such
+ * settings from the proto files.
  */
 import { Objection } from "./dialog.js";
 import { optional } from "./shell.js";
 
 /** @typedef {import("./controls.js").Field} Field */
 /** @typedef {import("./controls.js").Values} Values */
-/** @typedef {typeof import("./contract.js").MESSAGES} Messages */
 
-/**
- * @template {keyof Messages} M the message of the API, whose field names the compiler checks
- * @typedef {[keyof Messages[M] & string, string, import("./kinds.js").Kind, string, Partial<Field>?]} Setting
- */
-
+/** @typedef {[string, string, import("./kinds.js").Kind, string, Partial<Field>?]} Setting */
 /** @typedef {{ path: string, json: unknown, options: string | string[] }} Edit json may be a function that loads it */
 /** @typedef {{ fields: Field[], edits: (values: Values) => Edit[] }} Part a setting that has several controls */
-/** @typedef {[string, string, import("./kinds.js").Kind, string, Partial<Field>?] | Part} Entry */
-
-/**
- * @template {keyof Messages} M
- * @typedef {(Setting<M> | Part)[]} Settings
- */
+/** @typedef {Setting | Part} Entry */
 
 /**
  * The change of an existing object. Only edited fields are sent, so the others keep their values.
@@ -63,7 +54,7 @@ export function partOf(object, settings) {
 
 /**
  * @param {Values} object
- * @param {Exclude<Entry, Part>} setting
+ * @param {Setting} setting
  * @returns {Part}
  */
 function single(object, [path, label, kind, flag, more]) {

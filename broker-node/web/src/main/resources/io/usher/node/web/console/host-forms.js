@@ -1,8 +1,9 @@
 // Adds, edits and moves hosts, and gives them owners. See dialog.js and form.js.
 import { isConfigured, readSection } from "./config-form.js";
+import { declared, others } from "./declared.js";
 import { Objection, offer } from "./dialog.js";
 import { update } from "./form.js";
-import { INHERITED_LIMIT, INHERITED_TIMEOUT, TEXT, namesOf, pairs } from "./kinds.js";
+import { TEXT, namesOf } from "./kinds.js";
 import { isDedicated } from "./pool-form.js";
 import { option } from "./shell.js";
 import { id, isolated } from "./words.js";
@@ -12,7 +13,6 @@ import { id, isolated } from "./words.js";
 /** @typedef {{ name: string, host: string, pool: string, user: string, device: string, usedTime: number }} Binding */
 
 const RDP_PORT = 3389;
-const INHERITED = { placeholder: "From the pool" };
 
 /**
  * The buttons that change a host's settings, pool and owner.
@@ -29,23 +29,17 @@ export function settingsButtons(host, pools) {
 
 /** @param {Host} host */
 export function editHost(host) {
-  /** @type {import("./form.js").Settings<"Host">} */
-  const settings = [
-    ["description", "Description", TEXT, "description"],
-    ["agentlessAddress", "Address", { ...TEXT, parse: withPort }, "agentless-address",
-      { isOptional: false, when: () => host.agentlessAddress }],
-    ["labels", "Labels", pairs("key", "value", "--no-labels"), "label",
-      { hint: "Such as “gpu=yes, zone=east”. Resources can require or prefer them." }],
-    ["maxSessions", "Seats", INHERITED_LIMIT, "max-sessions", INHERITED],
-    ["weight", "Weight", INHERITED_LIMIT, "weight", INHERITED],
-    ["disconnectedTimeout", "Disconnected timeout", INHERITED_TIMEOUT, "disconnected-timeout",
-      { ...INHERITED, hint: "Logs off disconnected sessions, existing ones too. Such as 90m, 8h or never." }],
-    ["lingerTimeout", "Linger timeout", INHERITED_TIMEOUT, "linger-timeout",
-      { ...INHERITED, hint: "The same for application sessions." }]
-  ];
+  const settings = declared("Host", {
+    description: {},
+    agentlessAddress: { as: { ...TEXT, parse: withPort }, isOptional: false, when: () => host.agentlessAddress },
+    labels: { hint: "Such as “gpu=yes, zone=east”. Resources can require or prefer them." },
+    maxSessions: {}, weight: {},
+    disconnectedTimeout: { hint: "Logs off disconnected sessions, existing ones too. Such as 90m, 8h or never." },
+    lingerTimeout: { hint: "The same for application sessions." }
+  });
   return {
     title: `Edit host ${id(host.name)}`, method: "HostService/UpdateHost",
-    ...update("host", host, ["host", "update", id(host.name)], settings)
+    ...update("host", host, ["host", "update", id(host.name)], [...settings, ...others("Host", settings)])
   };
 }
 

@@ -1,9 +1,9 @@
 // Changes of a pool. See dialog.js and form.js.
+import { declared, others } from "./declared.js";
 import { update } from "./form.js";
-import {
-  FLAG, INHERITED_LIMIT, INHERITED_TIMEOUT, LIMIT, NUMBER, TEXT, choice, timeout, timeoutText
-} from "./kinds.js";
-import { WORDS, count, id, many } from "./words.js";
+import { timeoutText } from "./kinds.js";
+import { POWER_SETTINGS } from "./power-form.js";
+import { count, id, many } from "./words.js";
 
 /**
  * @typedef {object} Settings Timeouts are in seconds: 0 for never, null for the site's.
@@ -21,10 +21,6 @@ import { WORDS, count, id, many } from "./words.js";
 /** @typedef {Settings & { name: string, etag: string, dedicated: string, openHostCount: number }} Pool */
 /** @typedef {{ maxSessionsPerHost: number, disconnectedTimeout: number, lingerTimeout: number }} Defaults */
 /** @typedef {{ disconnectedTimeout?: number | null, lingerTimeout?: number | null }} Timeouts */
-
-const METHOD = choice("BALANCING_METHOD_", Object.fromEntries(Object.entries(WORDS.BalancingMethod)
-  .filter(([, text]) => text).map(([constant, text]) => [constant.replace("BALANCING_METHOD_", ""), text])));
-const DEDICATION = choice("DEDICATION_", { OFF: "No", USER: "One for each user", DEVICE: "One for each device" });
 
 /**
  * @param {Pool} pool
@@ -53,35 +49,27 @@ export function isDedicated({ dedicated }) {
   return dedicated === "DEDICATION_USER" || dedicated === "DEDICATION_DEVICE";
 }
 
-/**
- * @param {Defaults} defaults
- * @returns {import("./form.js").Settings<"Pool">}
- */
+/** @param {Defaults} defaults */
 function settings(defaults) {
   const when = (/** @type {Settings} */ values) => !values.oneSessionPerUser;
-  return [
-    ["description", "Description", TEXT, "description"],
-    ["method", "Load-balancing method", METHOD, "method"],
-    ["maxSessionsPerHost", "Seats per host", INHERITED_LIMIT, "max-sessions-per-host",
-      { placeholder: `${count(defaults.maxSessionsPerHost)} (site)` }],
-    ["minOpenHosts", "Minimum of open hosts", NUMBER, "min-open-hosts", { hint: "Draining leaves this many open." }],
-    ["dedicated", "Dedicated hosts", DEDICATION, "dedicated"],
-    ["bindingUnused", "Release an unused host after", timeout("never"), "binding-unused",
-      { when: isDedicated, hint: "Such as 90d. The next user may then get it, with the files on it." }],
-    ["idleTimeout", "Idle timeout", timeout("never"), "idle-timeout",
-      { hint: "Warns a user who gives no input, and disconnects them after this time, such as 30m." }],
-    ["disconnectedTimeout", "Disconnected timeout", INHERITED_TIMEOUT, "disconnected-timeout", {
+  const listed = declared("Pool", {
+    description: {}, method: {},
+    maxSessionsPerHost: { placeholder: `${count(defaults.maxSessionsPerHost)} (site)` },
+    minOpenHosts: { hint: "Draining leaves this many open." },
+    dedicated: {},
+    bindingUnused: { when: isDedicated, hint: "Such as 90d. The next user may then get it, with the files on it." },
+    idleTimeout: { hint: "Warns a user who gives no input, and disconnects them after this time, such as 30m." },
+    disconnectedTimeout: {
       placeholder: `${timeoutText(defaults.disconnectedTimeout)} (site)`,
       hint: "Logs off a disconnected session after this time, such as 90m, 8h, 2d or never."
-    }],
-    ["lingerTimeout", "Linger timeout", INHERITED_TIMEOUT, "linger-timeout", {
+    },
+    lingerTimeout: {
       placeholder: `${timeoutText(defaults.lingerTimeout)} (site)`,
       hint: "The same for an application session that is disconnected or has no application open."
-    }],
-    ["oneSessionPerUser", "One session per user", FLAG, "one-session-per-user"],
-    ["userSessionLimit", "Sessions per user", LIMIT, "user-session-limit", { when, placeholder: "No limit" }],
-    ["sessionSharing", "A user's applications share a session", FLAG, "session-sharing", { when }]
-  ];
+    },
+    oneSessionPerUser: {}, userSessionLimit: { when }, sessionSharing: { when }
+  });
+  return [...listed, ...others("Pool", [...listed, ...POWER_SETTINGS])];
 }
 
 /**

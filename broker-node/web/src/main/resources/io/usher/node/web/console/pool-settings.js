@@ -63,10 +63,7 @@ function columns(defaults) {
         description && element("small", null, bdi(description))
       ]
     },
-    {
-      head: "Load balancing",
-      cell: ({ method, autoPower }) => autoPower ? "depth-first (for power)" : word("BalancingMethod", method)
-    },
+    { head: "Load balancing", cell: ({ method }) => word("BalancingMethod", method) },
     { head: "Seats per host", cell: (pool) => seats(pool, defaults) },
     {
       head: "Sessions per user",

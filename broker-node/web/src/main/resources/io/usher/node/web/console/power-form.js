@@ -1,8 +1,9 @@
 // The change of a pool's power settings. See dialog.js and form.js.
 import { ask } from "./api.js";
+import { declared } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { update } from "./form.js";
-import { DURATION, FLAG, NUMBER, TEXT, durationText, linesOf, list } from "./kinds.js";
+import { durationText, linesOf } from "./kinds.js";
 import { option } from "./shell.js";
 import { id, many } from "./words.js";
 
@@ -32,26 +33,20 @@ const MINIMUMS = {
 
 const when = (/** @type {Settings} */ values) => values.autoPower;
 
-/** @type {import("./form.js").Settings<"Pool">} */
-const SETTINGS = [
-  ["autoPower", "Start and stop hosts with demand", FLAG, "auto-power"],
-  ["minRunningHosts", "Hosts that always run", NUMBER, "min-running-hosts", { when }],
-  ["spareSeats", "Spare seats", NUMBER, "spare-seats",
-    { when, hint: "Free seats that are kept ready, so that users need not wait for a start." }],
-  ["stopDelay", "Stop delay", DURATION, "stop-delay",
-    { when, hint: "How long a host keeps running after it was last needed, such as 15m or 2h." }],
-  ["scheduledMinimums", "Scheduled minimums", MINIMUMS, "scheduled-minimum",
-    { when, hint: "Hosts that run at certain times. One per line, such as “mon-fri 07:30-18:00 = 4”." }],
-  ["holidays", "Holidays", list("--no-holidays"), "holiday", {
+export const POWER_SETTINGS = declared("Pool", {
+  autoPower: {}, minRunningHosts: { when },
+  spareSeats: { when, hint: "Free seats that are kept ready, so that users need not wait for a start." },
+  stopDelay: { when, hint: "How long a host keeps running after it was last needed, such as 15m or 2h." },
+  scheduledMinimums:
+    { as: MINIMUMS, when, hint: "Hosts that run at certain times. One per line, such as “mon-fri 07:30-18:00 = 4”." },
+  holidays: {
     when, kind: "lines",
     hint: "Days without scheduled minimums: a date (2027-05-06), a yearly date (12-25), or a range (12-24..01-01)."
-  }],
-  ["timeZone", "Time zone", TEXT, "time-zone", { when, placeholder: "UTC", hint: "Such as Europe/Berlin." }],
-  ["startTimeout", "Start timeout", DURATION, "start-timeout",
-    { hint: "A host that is not up after this time has failed to start." }],
-  ["resetAfterLogOff", "Reset each host to its snapshot after log-off", FLAG, "reset-after-log-off"],
-  ["stopAgentless", "Stop and reset agentless hosts too", FLAG, "stop-agentless"]
-];
+  },
+  timeZone: { when, placeholder: "UTC", hint: "Such as Europe/Berlin." },
+  startTimeout: { hint: "A host that is not up after this time has failed to start." },
+  resetAfterLogOff: {}, stopAgentless: {}
+});
 
 /** @param {Pool} pool */
 export function editPower(pool) {
@@ -59,7 +54,7 @@ export function editPower(pool) {
   return {
     title: `Power settings of pool ${id(name)}`, method: "PoolService/UpdatePool",
     about: "Applies to hosts that have a machine. A host with a session is never stopped.",
-    ...update("pool", pool, ["pool", "update", id(name)], SETTINGS),
+    ...update("pool", pool, ["pool", "update", id(name)], POWER_SETTINGS),
     verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool),
     warnings: async (/** @type {Settings} */ values) =>
       values.resetAfterLogOff && !pool.resetAfterLogOff ? personalDesktops(name) : []

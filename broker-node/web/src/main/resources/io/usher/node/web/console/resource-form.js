@@ -1,11 +1,12 @@
 // Changes of published desktops and applications. See dialog.js and form.js.
 import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
 import { controlIn, valuesOf } from "./controls.js";
+import { declared, others } from "./declared.js";
 import { idField } from "./fields.js";
 import { isSame, jsonOf, optionsOf, partOf, update } from "./form.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { hostWarnings, iconOf } from "./installed.js";
-import { FLAG, LIMIT, TEXT, choice, choices, namesOf, pairs, reference } from "./kinds.js";
+import { choice, namesOf, reference } from "./kinds.js";
 import { ApplicationPicker, INSTALLED_ICON, valuesFrom } from "./picker.js";
 import { ICONS } from "./resource-icons.js";
 import { option } from "./shell.js";
@@ -24,30 +25,14 @@ const NEW = {
   blockedTransfers: [], requiredLabels: [], preferredLabels: []
 };
 
-const TRANSFERS = choices("TRANSFER_", {
-  CLIPBOARD_TO_HOST: "Pasting into the session", CLIPBOARD_FROM_HOST: "Copying out of the session",
-  FILES_TO_HOST: "Uploading files", FILES_FROM_HOST: "Downloading files"
+const ADVANCED = declared("Resource", {
+  blockedTransfers: { group: "Clipboard and files" },
+  multipleMonitors: { group: "Remote Desktop clients" }, microphone: { group: "Remote Desktop clients" },
+  concurrentUserLimit: { group: "Licences" }, overConcurrentUserLimit: { group: "Licences" },
+  requiredLabels: { group: "Host labels", hint: "A host must have all of them, such as “gpu=yes, zone=east”." },
+  preferredLabels: { group: "Host labels", hint: "In order of preference." },
+  preferClientZone: { group: "Host labels" }
 });
-const POLICY = choice("OVER_LIMIT_POLICY_", {
-  WARN_USER_AND_REFUSE: "Refuse", NOTIFY_BOTH_AND_REFUSE: "Refuse, and tell administrators",
-  WARN_USER_AND_START: "Start, and warn the user", NOTIFY_ADMINISTRATORS_AND_START: "Start, and tell administrators",
-  NOTIFY_BOTH_AND_START: "Start, and tell both"
-});
-
-/** @type {import("./form.js").Settings<"Resource">} */
-const ADVANCED = [
-  ["blockedTransfers", "Block", TRANSFERS, "block-transfer", { group: "Clipboard and files" }],
-  ["multipleMonitors", "Use all monitors", FLAG, "multiple-monitors", { group: "Remote Desktop clients" }],
-  ["microphone", "Use the microphone", FLAG, "microphone", { group: "Remote Desktop clients" }],
-  ["concurrentUserLimit", "Concurrent users", LIMIT, "concurrent-user-limit",
-    { group: "Licences", placeholder: "No limit" }],
-  ["overConcurrentUserLimit", "When all are in use", POLICY, "over-concurrent-user-limit", { group: "Licences" }],
-  ["requiredLabels", "Required labels", pairs("key", "value", "--no-required-labels"), "require-label",
-    { group: "Host labels", hint: "A host must have all of them, such as “gpu=yes, zone=east”." }],
-  ["preferredLabels", "Preferred labels", pairs("key", "value", "--no-preferred-labels"), "prefer-label",
-    { group: "Host labels", hint: "In order of preference." }],
-  ["preferClientZone", "Prefer hosts in the client's zone", FLAG, "prefer-client-zone", { group: "Host labels" }]
-];
 
 /** @param {Site} site */
 export function publish(site) {
@@ -122,19 +107,22 @@ function defaultName(values) {
 /**
  * @param {Resource} resource
  * @param {Site} site
- * @returns {import("./form.js").Settings<"Resource">}
  */
 function settings(resource, { pools, folders }) {
-  return [
-    ["displayName", "Display name", TEXT, "display-name"],
-    ["commandLine", "Command line", TEXT, "command-line", {
-      isOptional: false, longest: 255, hint: "The command to run on the host, such as “libreoffice --writer”.",
-      when: ({ kind = resource.kind }) => kind === "KIND_APPLICATION"
-    }],
+  /** @type {import("./form.js").Entry[]} */
+  const listed = [
+    ...declared("Resource", {
+      displayName: {},
+      commandLine: {
+        isOptional: false, hint: "The command to run on the host, such as “libreoffice --writer”.",
+        when: ({ kind = resource.kind }) => kind === "KIND_APPLICATION"
+      }
+    }),
     poolsPart(resource.pools, namesOf(pools, resource.pools)),
     ["folder", "Folder", reference(folders, resource.folder), "folder", { when: () => folders.length > 0 }],
     iconPart(resource.icon), access(resource), ...ADVANCED
   ];
+  return [...listed, ...others("Resource", [...listed, ...AVAILABILITY])];
 }
 
 /**

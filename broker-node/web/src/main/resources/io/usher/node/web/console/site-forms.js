@@ -1,17 +1,14 @@
 // Changes of the site's general and security settings, and of its address. See dialog.js and form.js.
+import { declared, others } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { update } from "./form.js";
-import { DURATION, FLAG, LIMIT, SWITCH, TEXT, choice, list, pairs, timeout } from "./kinds.js";
+import { TEXT } from "./kinds.js";
 import { timeoutConsequences } from "./pool-form.js";
 import { option } from "./shell.js";
 
 /** @typedef {import("./controls.js").Values} Values */
 
 const ADVANCED = { group: "Advanced" };
-const DOMAINS = choice("USER_DOMAINS_", { DROP: "Ignored", KEEP: "Part of the name" });
-
-/** @type {import("./kinds.js").Kind<boolean>} */
-const REQUIRED = { ...FLAG, options: (flag, isOn) => option(flag, isOn ? "required" : "off") };
 
 /** @type {import("./kinds.js").Kind<number | null>} The start of a day in UTC. */
 const END_DATE = {
@@ -27,62 +24,42 @@ const END_DATE = {
   options: (flag, time) => option(flag, END_DATE.show(time) || "always")
 };
 
-/** @type {import("./form.js").Settings<"Site">} */
-const GENERAL = [
-  ["displayName", "Site name", TEXT, "display-name"],
-  ["maxSessionsPerHost", "Seats per host", LIMIT, "max-sessions-per-host", { placeholder: "250" }],
-  ["userSessionLimit", "Sessions per user", LIMIT, "user-session-limit", { placeholder: "No limit" }],
-  ["disconnectedTimeout", "Disconnected timeout", timeout("inherit"), "disconnected-timeout",
-    { hint: "Logs off a disconnected session after this time, such as 90m, 8h or 2d." }],
-  ["lingerTimeout", "Linger timeout", timeout("inherit"), "linger-timeout",
-    { hint: "The same for an application session that is disconnected or has no application open." }],
-  ["userDomains", "Domains in user names", DOMAINS, "user-domains",
-    { ...ADVANCED, hint: "If they are ignored, vera, CORP\\vera and vera@corp.example are one user." }],
-  ["domainAliases", "Domain aliases", pairs("alias", "domain", "--no-domain-aliases"), "domain-alias",
-    { ...ADVANCED, hint: "Such as “CORP=corp.example”, if domains are part of the name." }],
-  ["clientZones", "Client zones", pairs("network", "zone", "--no-client-zones"), "client-zone",
-    { ...ADVANCED, hint: "Such as “10.1.0.0/16=east”. Hosts are in a zone by their label “zone”." }],
-  ["hostLease", "Host lease", DURATION, "host-lease",
-    { ...ADVANCED, hint: "How long a host accepts users without contact to a broker." }],
-  ["lostAfter", "Mark a silent host as lost after", DURATION, "lost-after", ADVANCED]
-];
+const GENERAL = declared("Site", {
+  displayName: {}, maxSessionsPerHost: {}, userSessionLimit: {},
+  disconnectedTimeout: { hint: "Logs off a disconnected session after this time, such as 90m, 8h or 2d." },
+  lingerTimeout: { hint: "The same for an application session that is disconnected or has no application open." },
+  userDomains: { ...ADVANCED, hint: "If they are ignored, vera, CORP\\vera and vera@corp.example are one user." },
+  domainAliases: { ...ADVANCED, hint: "Such as “CORP=corp.example”, if domains are part of the name." },
+  clientZones: { ...ADVANCED, hint: "Such as “10.1.0.0/16=east”. Hosts are in a zone by their label “zone”." }
+});
 
 const when = (/** @type {Values} */ values) => values.secondFactorRequired;
 
-/** @type {import("./form.js").Settings<"SecuritySettings">} */
-const SECOND_FACTOR = [
-  ["secondFactorRequired", "Require a second factor", REQUIRED, "second-factor"],
-  ["enrollEndTime", "Self-enrollment ends on", END_DATE, "enroll-until",
-    { when, hint: "From 00:00 UTC on that day, a user needs a link from the help desk to set up a first factor." }],
-  ["secondFactorExemptNetworks", "Exempt networks", list(), "second-factor-exempt",
-    { when, hint: "Their clients need no second factor. Such as “10.0.0.0/8”." }],
-  ["secondFactorClaims", "Accepted OIDC claims", list(), "second-factor-claims",
-    { when, hint: "Claims of your identity provider that count as a second factor, such as “amr=mfa”." }]
-];
+const SECOND_FACTOR = declared("SecuritySettings", {
+  secondFactorRequired: {},
+  enrollEndTime: {
+    as: END_DATE, when,
+    hint: "From 00:00 UTC on that day, a user needs a link from the help desk to set up a first factor."
+  },
+  secondFactorExemptNetworks: { when, hint: "Their clients need no second factor. Such as “10.0.0.0/8”." },
+  secondFactorClaims:
+    { when, hint: "Claims of your identity provider that count as a second factor, such as “amr=mfa”." }
+});
 
-/** @type {import("./form.js").Settings<"SecuritySettings">} */
-const SECURITY = [
-  ["signInLifetime", "Sign-in lifetime", DURATION, "sign-in-lifetime", { hint: "From 5m to 30d." }],
-  ["signInIdleTimeout", "Sign-in idle timeout", timeout("0s"), "sign-in-idle-timeout"],
-  ["accessRecordRetentionDays", "Days to keep the access record", LIMIT, "access-record-retention",
-    { isOptional: false }],
-  ["portalUrl", "Portal URL", { ...TEXT, parse: (url) => url.replace(/\/$/, "") }, "portal-url",
-    { hint: "Used in links to the console and for enrollment, such as https://desk.example.net." }],
-  ["strict", "Strict mode", SWITCH, "strict"],
-  ["hostAccountRoles", "Give roles to host accounts", SWITCH, "host-account-roles", ADVANCED],
-  ["groupsFollowDomains", "Treat groups' domains like users' domains", SWITCH, "groups-follow-domains", ADVANCED],
-  ["restrictAuditors", "Show sign-ins only to auditors who are reporters", SWITCH, "restrict-auditors", ADVANCED],
-  ["verifyAgentlessHosts", "Verify the certificates of agentless hosts", SWITCH, "verify-agentless-hosts", ADVANCED],
-  ["preventLockouts", "Refuse revocations that lock everyone out", SWITCH, "prevent-lockouts", ADVANCED],
-  ["closeTunnels", "Disconnect RDP clients when their sign-in ends", SWITCH, "close-tunnels", ADVANCED]
-];
+const SECURITY = declared("SecuritySettings", {
+  signInLifetime: {}, signInIdleTimeout: {}, accessRecordRetentionDays: {}, strict: {},
+  portalUrl: {
+    ...ADVANCED, as: { ...TEXT, parse: (url) => url.replace(/\/$/, "") },
+    hint: "Only if links must lead elsewhere than to the portal's name, such as https://desk.example.net:8443."
+  }
+});
 
 /** @param {Values} site */
 export function editSite(site) {
   return {
     title: "Edit general settings", method: "SiteService/UpdateSite",
     about: "Pools and hosts can have their own seats and timeouts.",
-    ...update("site", site, ["site", "update"], GENERAL),
+    ...update("site", site, ["site", "update"], [...GENERAL, ...others("Site", GENERAL)]),
     verdict: (/** @type {Values} */ answer) => timeoutConsequences(site, answer.site, {})
   };
 }
@@ -107,7 +84,8 @@ export function editSecurity(before) {
   const hostAccountsCount = (/** @type {Values} */ { strict, hostAccountRoles }) => !strict || hostAccountRoles;
   return {
     title: "Edit security settings", method: "SiteService/UpdateSecuritySettings",
-    ...update("securitySettings", before, ["security", "update"], SECURITY),
+    ...update("securitySettings", before, ["security", "update"],
+      [...SECURITY, ...others("SecuritySettings", [...SECURITY, ...SECOND_FACTOR])]),
     warnings: (/** @type {Values} */ after) => [
       hostAccountsCount(before) && !hostAccountsCount(after) && "Users who sign in with a host account lose their "
         + "roles. If you are one of them, you will need a link from 'usher console' to get back in.",

@@ -10,16 +10,18 @@ import java.util.List;
 
 /** Folders in tables. */
 public final class FolderTable {
-    private static final TableLayout<Folder> VIEW = new TableLayout<>(
+
+    private static final SettingColumns<Folder> SETTINGS = new SettingColumns<>(Folder.getDescriptor());
+    private static final TableLayout<Folder> VIEW = SETTINGS.layout(
             Folder::getName,
             List.of(
                     Column.of("NAME", folder -> Wording.id(folder.getName())),
-                    Column.of("PARENT", folder -> Wording.id(folder.getParent())),
+                    SETTINGS.of("PARENT"),
                     Column.toned("STATE", FolderTable::state),
                     Column.wide("RULES", folder -> RuleText.of(folder.getFilterRulesList(), folder.getDefaultEffect())),
-                    Column.wide("MAINTENANCE-MESSAGE", Folder::getMaintenanceMessage),
+                    SETTINGS.wide("MAINTENANCE-MESSAGE"),
                     Column.wide("ETAG", Folder::getEtag),
-                    Column.of("DISPLAY-NAME", Folder::getDisplayName)));
+                    SETTINGS.of("DISPLAY-NAME")));
 
     private FolderTable() {}
 

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Hosts in tables. */
 public final class HostTable {
+
+    private static final SettingColumns<Host> SETTINGS = new SettingColumns<>(Host.getDescriptor());
+
     private HostTable() {}
 
     /** Returns the layout, with ages relative to {@code now}. */
@@ -33,7 +36,7 @@ public final class HostTable {
                 Column.of("SESSIONS", HostTable::sessions),
                 Column.of("CPU", host -> cpu(load(host))),
                 Column.of("MEMORY", host -> memory(load(host))));
-        return new TableLayout<>(Host::getName, Stream.concat(narrow, wide()).toList());
+        return SETTINGS.layout(Host::getName, Stream.concat(narrow, wide()).toList());
     }
 
     private static Stream<Column<Host>> wide() {
@@ -46,26 +49,20 @@ public final class HostTable {
                 Column.wide("IN-FLIGHT", host -> counted(host, host.getInFlightCount())),
                 Column.wide("FAILED-LOGONS", host -> Integer.toString(host.getFailedLogons())),
                 Column.wide("LOGON-TIME", HealthText::logonTime),
-                Column.wide("OWN-WEIGHT", host -> host.getWeight() == 0 ? "" : "" + host.getWeight()),
-                Column.wide("OWN-MAX", host -> host.getMaxSessions() == 0 ? "" : "" + host.getMaxSessions()),
-                Column.wide("OWN-PENDING-LIMIT", HostTable::pendingLimit),
+                SETTINGS.wide("OWN-WEIGHT"),
+                SETTINGS.wide("OWN-MAX"),
+                SETTINGS.wide("OWN-PENDING-LIMIT"),
                 Column.wide("INCARNATION", Host::getIncarnation),
                 Column.wide("LABELS", host -> LabelText.of(host.getLabelsList())),
                 Column.wide("ROUTES", host -> RouteText.of(host.getRoutesList())),
-                Column.wide("LINGER", host -> Wording.timeout(host.hasLingerTimeout(), host.getLingerTimeout())),
-                Column.wide(
-                        "DISCONNECTED",
-                        host -> Wording.timeout(host.hasDisconnectedTimeout(), host.getDisconnectedTimeout())),
+                SETTINGS.wide("LINGER"),
+                SETTINGS.wide("DISCONNECTED"),
                 Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
-                Column.wide("MACHINE", Host::getMachine),
+                SETTINGS.wide("MACHINE"),
                 Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
                 Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
                 Column.wide("ETAG", Host::getEtag),
-                Column.wide("DESCRIPTION", Host::getDescription));
-    }
-
-    private static String pendingLimit(Host host) {
-        return Wording.limit(host.hasPendingLogonLimit(), host.getPendingLogonLimit());
+                SETTINGS.wide("DESCRIPTION"));
     }
 
     private static Timestamp since(Host host) {

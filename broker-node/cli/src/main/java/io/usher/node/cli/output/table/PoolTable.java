@@ -8,7 +8,6 @@ import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Counter;
 import io.usher.proto.v1.CounterWeights;
 import io.usher.proto.v1.Pool;
-import io.usher.proto.v1.ReconnectMatch;
 import io.usher.proto.v1.SeatCost;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,53 +18,45 @@ import java.util.stream.Stream;
 
 /** Pools in tables. */
 public final class PoolTable {
-    private static final TableLayout<Pool> VIEW = new TableLayout<>(
+
+    private static final SettingColumns<Pool> SETTINGS = new SettingColumns<>(Pool.getDescriptor());
+    private static final TableLayout<Pool> VIEW = SETTINGS.layout(
             Pool::getName,
             List.of(
                     Column.of("NAME", pool -> Wording.id(pool.getName())),
-                    Column.of("METHOD", pool -> Wording.word(pool.getMethod())),
+                    SETTINGS.of("METHOD"),
                     Column.of("HOSTS", pool -> Integer.toString(pool.getHostCount())),
                     Column.of("SESSIONS", pool -> Integer.toString(pool.getSessionCount())),
                     Column.of("SEATS", pool -> Long.toString(pool.getSeatCount())),
                     Column.wide("COUNTERS", PoolTable::counters),
                     Column.wide("SEAT-COST", PoolTable::seatCost),
-                    Column.wide("ONE-PER-USER", pool -> pool.getOneSessionPerUser() ? "yes" : "no"),
-                    Column.wide("RECONNECT", PoolTable::reconnect),
+                    SETTINGS.wide("ONE-PER-USER"),
+                    SETTINGS.wide("RECONNECT"),
                     Column.wide(
                             "USER-LIMIT",
                             pool -> Wording.limit(pool.getUserSessionLimit(), pool.getOverUserSessionLimit())),
-                    Column.wide("SHARING", pool -> pool.getSessionSharing() ? "yes" : "no"),
-                    Column.wide("DEDICATED", pool -> Wording.word(pool.getDedicated())),
-                    Column.wide("PRELAUNCH", pool -> Wording.span(pool.getPrelaunchHold())),
+                    SETTINGS.wide("SHARING"),
+                    SETTINGS.wide("DEDICATED"),
+                    SETTINGS.wide("PRELAUNCH"),
                     Column.wide(
                             "UNBOUND-AFTER", pool -> Wording.timeout(pool.hasBindingUnused(), pool.getBindingUnused())),
-                    Column.wide("MIN-OPEN", pool -> Integer.toString(pool.getMinOpenHosts())),
-                    Column.wide("HOST-WEIGHT", pool -> Wording.limit(pool.getHostWeight() > 0, pool.getHostWeight())),
-                    Column.wide(
-                            "MAX-PER-HOST",
-                            pool -> Wording.limit(pool.getMaxSessionsPerHost() > 0, pool.getMaxSessionsPerHost())),
-                    Column.wide(
-                            "PENDING-LIMIT",
-                            pool -> Wording.limit(pool.hasPendingLogonLimit(), pool.getPendingLogonLimit())),
-                    Column.wide("TICKET", pool -> Wording.span(pool.getTicketLifetime())),
+                    SETTINGS.wide("MIN-OPEN"),
+                    SETTINGS.wide("HOST-WEIGHT"),
+                    SETTINGS.wide("MAX-PER-HOST"),
+                    SETTINGS.wide("PENDING-LIMIT"),
+                    SETTINGS.wide("TICKET"),
                     Column.wide("AUTOSCALE", PoolTable::autoscale),
                     Column.wide("AUTO-POWER", PoolTable::autoPower),
                     Column.wide("POWER-SCHEDULE", PoolTable::powerSchedule),
-                    Column.wide(
-                            "START-TIMEOUT",
-                            pool -> pool.hasStartTimeout() ? Wording.span(pool.getStartTimeout()) : ""),
-                    Column.wide("RESET-AFTER-LOG-OFF", pool -> pool.getResetAfterLogOff() ? "yes" : "no"),
-                    Column.wide("STOP-AGENTLESS", pool -> pool.getStopAgentless() ? "yes" : "no"),
+                    SETTINGS.wide("START-TIMEOUT"),
+                    SETTINGS.wide("RESET-AFTER-LOG-OFF"),
+                    SETTINGS.wide("STOP-AGENTLESS"),
                     Column.wide("ROUTES", pool -> RouteText.of(pool.getRoutesList())),
-                    Column.wide("IDLE", pool -> Wording.timeout(true, pool.getIdleTimeout())),
-                    Column.wide("LINGER", pool -> Wording.timeout(pool.hasLingerTimeout(), pool.getLingerTimeout())),
-                    Column.wide(
-                            "DISCONNECTED",
-                            pool -> Wording.timeout(pool.hasDisconnectedTimeout(), pool.getDisconnectedTimeout())),
+                    SETTINGS.wide("IDLE"),
+                    SETTINGS.wide("LINGER"),
+                    SETTINGS.wide("DISCONNECTED"),
                     Column.wide("ETAG", Pool::getEtag),
-                    Column.of("DESCRIPTION", Pool::getDescription)));
-
-    private static final TableLayout<Pool> SETTINGS = VIEW.without("HOSTS", "SESSIONS", "SEATS", "SEAT-COST");
+                    SETTINGS.of("DESCRIPTION")));
 
     private static final int DEFAULT_WEIGHT = 100;
 
@@ -77,13 +68,7 @@ public final class PoolTable {
 
     /** For responses to changes, which carry no counts. */
     public static TableLayout<Pool> settings() {
-        return SETTINGS;
-    }
-
-    private static String reconnect(Pool pool) {
-        return pool.getReconnectMatch() == ReconnectMatch.RECONNECT_MATCH_UNSPECIFIED
-                ? "inherit"
-                : Wording.word(pool.getReconnectMatch());
+        return VIEW.without("HOSTS", "SESSIONS", "SEATS", "SEAT-COST");
     }
 
     /** As {@code 0.12 processors, 340.0 MiB}; nothing before hosts have shown it. */

@@ -9,23 +9,24 @@ import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Resource;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Resources in tables. */
 public final class ResourceTable {
-    private static final TableLayout<Resource> VIEW = new TableLayout<>(
+
+    private static final SettingColumns<Resource> SETTINGS = new SettingColumns<>(Resource.getDescriptor());
+    private static final TableLayout<Resource> VIEW = SETTINGS.layout(
             Resource::getName,
             List.of(
                     Column.of("NAME", resource -> Wording.id(resource.getName())),
                     Column.of("KIND", resource -> Wording.word(resource.getKind())),
                     Column.toned("STATE", ResourceTable::state),
-                    Column.of("POOLS", ResourceTable::pools),
-                    Column.wide("FOLDER", resource -> Wording.id(resource.getFolder())),
+                    SETTINGS.of("POOLS"),
+                    SETTINGS.wide("FOLDER"),
                     Column.wide(
                             "RULES",
                             resource -> RuleText.of(resource.getFilterRulesList(), resource.getDefaultEffect())),
-                    Column.wide("COMMAND", Resource::getCommandLine),
-                    Column.wide("MAINTENANCE-MESSAGE", Resource::getMaintenanceMessage),
+                    SETTINGS.wide("COMMAND"),
+                    SETTINGS.wide("MAINTENANCE-MESSAGE"),
                     Column.wide(
                             "USERS-LIMIT",
                             resource -> Wording.limit(
@@ -34,7 +35,7 @@ public final class ResourceTable {
                     Column.wide("PREFERRED", LabelText::preferred),
                     Column.wide("ROUTES", resource -> RouteText.of(resource.getRoutesList())),
                     Column.wide("ETAG", Resource::getEtag),
-                    Column.of("DISPLAY-NAME", Resource::getDisplayName)));
+                    SETTINGS.of("DISPLAY-NAME")));
 
     private ResourceTable() {}
 
@@ -49,9 +50,5 @@ public final class ResourceTable {
             default -> Cell.Tone.NORMAL;
         };
         return new Cell(Wording.state(resource.getState()), tone);
-    }
-
-    private static String pools(Resource resource) {
-        return resource.getPoolsList().stream().map(Wording::id).collect(Collectors.joining(","));
     }
 }

@@ -11,28 +11,24 @@ import java.util.stream.Stream;
 
 /** The site in a table. */
 public final class SiteTable {
-    private static final TableLayout<Site> VIEW = new TableLayout<>(
+
+    private static final SettingColumns<Site> SETTINGS = new SettingColumns<>(Site.getDescriptor());
+    private static final TableLayout<Site> VIEW = SETTINGS.layout(
             Site::getName,
             List.of(
                     Column.of("SITE", Site::getSiteId),
-                    Column.of("DISPLAY-NAME", Site::getDisplayName),
-                    Column.of("HOST-LEASE", site -> Wording.span(site.getHostLease())),
-                    Column.of("LOST-AFTER", site -> Wording.span(site.getLostAfter())),
-                    Column.wide("RECONNECT", site -> Wording.word(site.getReconnectMatch())),
+                    SETTINGS.of("DISPLAY-NAME"),
+                    SETTINGS.of("HOST-LEASE"),
+                    SETTINGS.of("LOST-AFTER"),
+                    SETTINGS.wide("RECONNECT"),
                     Column.wide(
                             "USER-LIMIT",
                             site -> Wording.limit(site.getUserSessionLimit(), site.getOverUserSessionLimit())),
-                    Column.wide("HOST-WEIGHT", site -> Wording.limit(site.getHostWeight() > 0, site.getHostWeight())),
-                    Column.wide(
-                            "MAX-PER-HOST",
-                            site -> Wording.limit(site.getMaxSessionsPerHost() > 0, site.getMaxSessionsPerHost())),
-                    Column.wide(
-                            "PENDING-LIMIT",
-                            site -> Wording.limit(site.hasPendingLogonLimit(), site.getPendingLogonLimit())),
-                    Column.wide("LINGER", site -> Wording.timeout(site.hasLingerTimeout(), site.getLingerTimeout())),
-                    Column.wide(
-                            "DISCONNECTED",
-                            site -> Wording.timeout(site.hasDisconnectedTimeout(), site.getDisconnectedTimeout())),
+                    SETTINGS.wide("HOST-WEIGHT"),
+                    SETTINGS.wide("MAX-PER-HOST"),
+                    SETTINGS.wide("PENDING-LIMIT"),
+                    SETTINGS.wide("LINGER"),
+                    SETTINGS.wide("DISCONNECTED"),
                     Column.wide("CLIENT-ZONES", site -> LabelText.ofZones(site.getClientZonesList())),
                     Column.wide("USER-DOMAINS", SiteTable::userDomains),
                     Column.wide("FEATURE-LEVEL", site -> Integer.toString(site.getFeatureLevel())),

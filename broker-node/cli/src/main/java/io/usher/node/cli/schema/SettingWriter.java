@@ -1,7 +1,6 @@
-package io.usher.node.cli.settings;
+package io.usher.node.cli.schema;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
@@ -11,6 +10,7 @@ import io.usher.node.cli.output.RouteText;
 import io.usher.node.cli.output.RuleText;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.config.DurationText;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.ClientZone;
 import io.usher.proto.v1.CounterWeights;
 import io.usher.proto.v1.CustomCounter;
@@ -26,32 +26,32 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes values of the API so that {@link SettingReader} reads the same: as texts, numbers, lists and maps. */
-final class SettingWriter {
+public final class SettingWriter {
 
     private SettingWriter() {}
 
     /** The value as a file has it. */
-    static Object write(FieldDescriptor field, Object value) {
+    public static Object write(SettingKey key, Object value) {
         if (value instanceof List<?> list) {
-            return together(list.stream().map(item -> one(field, item)).toList());
+            return together(list.stream().map(item -> one(key, item)).toList());
         }
-        return one(field, value);
+        return one(key, value);
     }
 
     /** The value on one line, for people. */
-    static String text(FieldDescriptor field, Object value) {
-        return value instanceof java.util.Optional<?> ? "" : text(write(field, value));
+    public static String text(SettingKey key, Object value) {
+        return value instanceof java.util.Optional<?> ? "" : text(write(key, value));
     }
 
     /** The elements of a list, each on one line; none for another value. */
-    static List<String> items(FieldDescriptor field, Object value) {
+    public static List<String> items(SettingKey key, Object value) {
         return value instanceof List<?> list
-                ? list.stream().map(item -> text(field, List.of(item))).toList()
+                ? list.stream().map(item -> text(key, List.of(item))).toList()
                 : List.of();
     }
 
     /** What {@link #write} gave, on one line. */
-    static String text(Object written) {
+    public static String text(Object written) {
         if (written instanceof List<?> list) {
             return list.stream().map(SettingWriter::text).collect(Collectors.joining(", "));
         }
@@ -80,20 +80,25 @@ final class SettingWriter {
 
     private record Pair(String key, Object value) {}
 
-    private static Object one(FieldDescriptor field, Object value) {
+    private static Object one(SettingKey key, Object value) {
         if (value instanceof EnumValueDescriptor word) {
             return Wording.word(word);
         }
-        if (value instanceof Message message) {
-            return message(field, message);
+        if (value instanceof Boolean isOn && key.declared().getWordsCount() > 0) {
+            return key.declared().getWords(isOn ? 1 : 0);
         }
-        boolean isName = value instanceof String && SettingReader.isReference(field);
+        if (value instanceof Message message) {
+            return message(key, message);
+        }
+        boolean isName = value instanceof String && key.isReference();
         return isName ? Wording.id((String) value) : value;
     }
 
-    private static Object message(FieldDescriptor field, Message value) {
+    private static Object message(SettingKey key, Message value) {
         if (value instanceof Duration time) {
-            return SettingReader.isEndless(field) && Durations.toMillis(time) == 0 ? "never" : duration(time);
+            return Durations.toMillis(time) == 0 && !key.declared().getZero().isEmpty()
+                    ? key.declared().getZero()
+                    : duration(time);
         }
         if (value instanceof Timestamp time) {
             return Timestamps.toString(time);

@@ -1,14 +1,13 @@
-package io.usher.node.cli.settings;
+package io.usher.node.cli.schema;
 
 import com.google.common.base.Splitter;
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Durations;
 import io.usher.node.cli.output.RuleText;
 import io.usher.node.config.DurationText;
 import io.usher.node.config.option.RawValue;
-import io.usher.proto.v1.CounterWeights;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.DomainAlias;
 import io.usher.proto.v1.FilterRule;
 import io.usher.proto.v1.Schedule;
@@ -25,19 +24,17 @@ import java.util.regex.Pattern;
  */
 final class SettingItems {
 
-    private static final String DEFAULT_WEIGHT = "100";
-
     private static final Pattern NEXT_STEP = Pattern.compile(",\\s*+(?=-?\\d[0-9dhms]*+=[a-zA-Z-]++\\s*+(?:[:,]|$))");
 
     /** A comma after a number of hosts, as opposed to one between days. */
     private static final Pattern NEXT_MINIMUM = Pattern.compile("(?<=\\d)\\s*+,");
 
-    private final FieldDescriptor field;
+    private final SettingKey setting;
     private final Consumer<String> doubts;
 
     /** @param doubts is told why a valid element may have been meant otherwise */
-    SettingItems(FieldDescriptor field, Consumer<String> doubts) {
-        this.field = field;
+    SettingItems(SettingKey setting, Consumer<String> doubts) {
+        this.setting = setting;
         this.doubts = doubts;
     }
 
@@ -51,11 +48,11 @@ final class SettingItems {
 
     private List<Object> element(RawValue item) {
         if (item instanceof RawValue.Scalar scalar) {
-            boolean isOne = scalar.isQuoted() && !isOf(field, FilterRule.getDescriptor());
+            boolean isOne = scalar.isQuoted() && !setting.holds(FilterRule.getDescriptor());
             return isOne ? one(scalar.text()) : split(scalar.text());
         }
         if (item instanceof RawValue.Entries entries) {
-            boolean isWhole = isOf(field, Schedule.Step.getDescriptor())
+            boolean isWhole = setting.holds(Schedule.Step.getDescriptor())
                     && entries.entries().containsKey("action");
             return isWhole ? List.of(step(entries)) : pairs(entries);
         }
@@ -63,7 +60,7 @@ final class SettingItems {
     }
 
     private List<Object> one(String text) {
-        if (isOf(field, Schedule.Step.getDescriptor()) && looksLikeSteps(text)) {
+        if (setting.holds(Schedule.Step.getDescriptor()) && looksLikeSteps(text)) {
             doubts.accept("'" + text + "' may be one step or several; give each step a line of its own, or write one"
                     + " as {offset: ..., action: message, text: '...'}");
         }
@@ -77,21 +74,21 @@ final class SettingItems {
 
     /** Rules, steps and minimums may contain commas, so they end only where the next one begins. */
     private List<Object> split(String text) {
-        if (isOf(field, FilterRule.getDescriptor())) {
+        if (setting.holds(FilterRule.getDescriptor())) {
             return List.copyOf(RuleText.parseAll(
                     text,
                     name -> doubts.accept("'" + name + "' may be one name or several; separate names with |, or put"
                             + " one that contains a comma in double quotes")));
         }
-        if (isOf(field, ScheduledMinimum.getDescriptor())) {
+        if (setting.holds(ScheduledMinimum.getDescriptor())) {
             return List.copyOf(Splitter.on(NEXT_MINIMUM).trimResults().splitToList(text));
         }
-        Splitter splitter = isOf(field, Schedule.Step.getDescriptor()) ? Splitter.on(NEXT_STEP) : Splitter.on(',');
+        Splitter splitter = setting.holds(Schedule.Step.getDescriptor()) ? Splitter.on(NEXT_STEP) : Splitter.on(',');
         return List.copyOf(splitter.trimResults().splitToList(text));
     }
 
     private List<Object> pairs(RawValue.Entries entries) {
-        if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+        if (setting.field().getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             throw new IllegalArgumentException("expected a list, found " + entries.found());
         }
         List<Object> items = new ArrayList<>();
@@ -100,14 +97,14 @@ final class SettingItems {
     }
 
     private List<Object> pair(String key, String value) {
-        if (isOf(field, FilterRule.getDescriptor())) {
+        if (setting.holds(FilterRule.getDescriptor())) {
             return split(key + ": " + value);
         }
-        if (isOf(field, Schedule.Step.getDescriptor()) && key.contains("=")) {
+        if (setting.holds(Schedule.Step.getDescriptor()) && key.contains("=")) {
             // YAML takes '-10m=message: We close.' for a key with a value.
             return split(key + ":" + value);
         }
-        if (isOf(field, DomainAlias.getDescriptor()) && !value.isEmpty()) {
+        if (setting.holds(DomainAlias.getDescriptor()) && !value.isEmpty()) {
             // Either name may contain an equals sign.
             return List.of(
                     DomainAlias.newBuilder().setAlias(key).setDomain(value).build());
@@ -122,34 +119,6 @@ final class SettingItems {
         throw new IllegalArgumentException("expected one value for " + key + ", found " + value.found());
     }
 
-    private static boolean isOf(FieldDescriptor field, Descriptor type) {
-        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                && field.getMessageType().equals(type);
-    }
-
-    /** Whether the value is a number for each of a few names. */
-    static boolean isMap(FieldDescriptor field) {
-        return !field.isRepeated() && isOf(field, CounterWeights.getDescriptor());
-    }
-
-    /** Reads the weights of the built-in counters; one that is left out has the default. */
-    CounterWeights weights(RawValue raw) {
-        CounterWeights.Builder weights = CounterWeights.newBuilder();
-        for (FieldDescriptor counter : CounterWeights.getDescriptor().getFields()) {
-            weights.setField(counter, Integer.valueOf(DEFAULT_WEIGHT));
-        }
-        for (Object text : of(raw)) {
-            String[] parts = text.toString().split("=", 2);
-            FieldDescriptor counter = CounterWeights.getDescriptor().findFieldByName(parts[0]);
-            if (counter == null || parts.length < 2 || !parts[1].matches("[1-9][0-9]{0,3}")) {
-                throw new IllegalArgumentException(
-                        "expected sessions, memory or cpu with a weight of 1 to 1000, found '" + text + "'");
-            }
-            weights.setField(counter, Integer.valueOf(parts[1]));
-        }
-        return weights.build();
-    }
-
     /** A message for users may have a title, which no option takes. */
     private static Message step(RawValue.Entries entries) {
         Schedule.Step.Builder step = Schedule.Step.newBuilder();
@@ -158,9 +127,9 @@ final class SettingItems {
             switch (entry.getKey()) {
                 case "offset" -> step.setOffset(Durations.fromMillis(offset(text)));
                 case "action" ->
-                    step.setAction(Schedule.Action.valueOf(
-                            SettingReader.word(Schedule.Step.getDescriptor().findFieldByName("action"), text)
-                                    .getName()));
+                    step.setAction(Schedule.Action.valueOf(SettingReader.word(
+                                    new SettingKey(Schedule.Step.getDescriptor().findFieldByName("action")), text)
+                            .getName()));
                 case "title" -> step.setTitle(text);
                 case "text" -> step.setText(text);
                 default ->
