@@ -19,6 +19,7 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
             UpdateSite.class,
             UpdateSiteConfig.class,
             UpdateBranding.class,
+            UpdateSecuritySettings.class,
             CreateFolder.class,
             UpdateFolder.class,
             DeleteFolder.class,
@@ -52,9 +53,16 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
     @Override
     public FeatureLevel needs() {
         return changes.stream()
-                // Brokers of level 4 know the branding, but cannot read it in a batch.
-                .map(change -> change instanceof UpdateBranding ? FeatureLevel.SITE_CONFIG : change.needs())
+                .map(ChangeSettings::needsInBatch)
                 .reduce(FeatureLevel.THIRD, (one, other) -> one.covers(other) ? one : other);
+    }
+
+    /** Brokers know some commands from an earlier level than the one at which they can read them in a batch. */
+    private static FeatureLevel needsInBatch(Command change) {
+        if (change instanceof UpdateSecuritySettings) {
+            return FeatureLevel.SECURITY_IN_BATCH;
+        }
+        return change instanceof UpdateBranding ? FeatureLevel.SITE_CONFIG : change.needs();
     }
 
     @Override

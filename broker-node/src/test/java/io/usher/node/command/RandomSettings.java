@@ -91,6 +91,14 @@ final class RandomSettings {
             case "recurrence" -> oneOf(List.of("*/5 2 * * 0", "0 2,14 * * *"));
             case "time_zone" -> oneOf(List.of("Europe/Berlin", "+01:00", "UTC", text()));
             case "icon" -> oneOf(List.of("terminal", "data:image/png;base64,iVBORw0KGgpJRU5ErkJggg=="));
+            case "logo" -> "data:image/png;base64,iVBORw0KGgpJRU5ErkJggg==";
+            case "color" -> "#00558c";
+            case "portal_url" -> "https://desk.example:8443";
+            case "second_factor_exempt_networks" -> oneOf(List.of("10.1.0.0/16", "2001:db8::/32"));
+            case "second_factor_claims" -> oneOf(List.of("amr=mfa", "acr=" + text()));
+            case "window" -> oneOf(List.of("mon-fri 07:30-18:00", "sat,sun 22:00-06:00"));
+            case "holidays" -> oneOf(List.of("2027-05-06", "12-24..01-01"));
+            case "machine" -> "kvm:" + oneOf(IDS);
             case "objects" -> oneOf(List.of(text(), text(), text(), "10.0.0.0/8", "sat,sun 00:00-24:00 utc"));
             default -> text();
         };

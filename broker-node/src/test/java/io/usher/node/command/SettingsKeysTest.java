@@ -28,14 +28,24 @@ class SettingsKeysTest {
     private static final Set<String> OTHERS = Set.of("etag", "request-id", "dry-run", "yes", "application");
 
     private static final Map<SettingsKind, String> COMMANDS = new EnumMap<>(Map.of(
-            SettingsKind.SITE, "site update",
-            SettingsKind.BRANDING, "branding update",
-            SettingsKind.FOLDERS, "folder create",
-            SettingsKind.POOLS, "pool create",
-            SettingsKind.RESOURCES, "resource create",
-            SettingsKind.SCHEDULES, "schedule create",
-            SettingsKind.NOTIFICATIONS, "notification set",
-            SettingsKind.HOSTS, "host update"));
+            SettingsKind.SITE,
+            "site update",
+            SettingsKind.SECURITY,
+            "security update",
+            SettingsKind.BRANDING,
+            "branding update",
+            SettingsKind.FOLDERS,
+            "folder create",
+            SettingsKind.POOLS,
+            "pool create",
+            SettingsKind.RESOURCES,
+            "resource create",
+            SettingsKind.SCHEDULES,
+            "schedule create",
+            SettingsKind.NOTIFICATIONS,
+            "notification set",
+            SettingsKind.HOSTS,
+            "host update"));
 
     @Test
     void everyOptionThatSetsSomethingIsAKey() {

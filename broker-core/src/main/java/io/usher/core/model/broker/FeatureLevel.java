@@ -71,6 +71,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Resources ask RDP clients for all monitors and the microphone. */
     public static final FeatureLevel CLIENT_DEVICES = new FeatureLevel(6);
 
+    /** A batch of settings may change the security settings. */
+    public static final FeatureLevel SECURITY_IN_BATCH = new FeatureLevel(6);
+
     /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
     private static final int HIGHEST = 6;
 

@@ -18,6 +18,8 @@ import io.usher.proto.v1.UpdateBrandingRequest;
 import io.usher.proto.v1.UpdateBrandingResponse;
 import io.usher.proto.v1.UpdateHostRequest;
 import io.usher.proto.v1.UpdateHostResponse;
+import io.usher.proto.v1.UpdateSecuritySettingsRequest;
+import io.usher.proto.v1.UpdateSecuritySettingsResponse;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteRequest;
 import io.usher.proto.v1.UpdateSiteResponse;
@@ -74,6 +76,7 @@ final class SettingsDispatcher {
                         (UpdateSiteRequest request, StreamObserver<UpdateSiteResponse> observer) ->
                                 SiteGrpc.update(calls, request, observer));
             case UPDATE_BRANDING -> answer(change.getUpdateBranding(), this::updateBranding);
+            case UPDATE_SECURITY_SETTINGS -> answer(change.getUpdateSecuritySettings(), this::updateSecurity);
             case UPDATE_SITE_CONFIG -> answer(config.orElseThrow(), this::updateConfig);
             case UPDATE_HOST ->
                 answer(
@@ -88,6 +91,11 @@ final class SettingsDispatcher {
 
     private void updateBranding(UpdateBrandingRequest request, StreamObserver<UpdateBrandingResponse> observer) {
         SiteGrpc.changeBranding(calls, request, observer);
+    }
+
+    private void updateSecurity(
+            UpdateSecuritySettingsRequest request, StreamObserver<UpdateSecuritySettingsResponse> observer) {
+        SiteGrpc.changeSecurity(calls, request, observer);
     }
 
     private void updateConfig(PreparedUpdate update, StreamObserver<Committed> observer) {
@@ -150,6 +158,9 @@ final class SettingsDispatcher {
         }
         if (request instanceof UpdateBrandingRequest) {
             return "branding";
+        }
+        if (request instanceof UpdateSecuritySettingsRequest) {
+            return "securitySettings";
         }
         if (request instanceof GrantRoleRequest grant) {
             return "roles/" + grant.getRole() + " " + grant.getIdentity();

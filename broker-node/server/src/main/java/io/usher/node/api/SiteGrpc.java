@@ -101,6 +101,13 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
     @Override
     public void updateSecuritySettings(
             UpdateSecuritySettingsRequest request, StreamObserver<UpdateSecuritySettingsResponse> observer) {
+        changeSecurity(calls, request, observer);
+    }
+
+    static void changeSecurity(
+            Calls calls,
+            UpdateSecuritySettingsRequest request,
+            StreamObserver<UpdateSecuritySettingsResponse> observer) {
         calls.answer(request, observer, call -> {
             FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
             var requested = Update.Request.of(checks, request.getSecuritySettings(), request.getUpdateMask());

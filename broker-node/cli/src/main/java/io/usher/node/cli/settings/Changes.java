@@ -1,5 +1,6 @@
 package io.usher.node.cli.settings;
 
+import com.google.common.base.CaseFormat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
@@ -26,7 +27,6 @@ import io.usher.proto.v1.SetNotificationRuleRequest;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Requests that change one object. All kinds of objects name the fields of theirs alike. */
@@ -134,7 +134,8 @@ final class Changes {
     }
 
     private static String noun(Message object) {
-        return object.getDescriptorForType().getName().toLowerCase(Locale.ROOT);
+        return CaseFormat.UPPER_CAMEL.to(
+                CaseFormat.LOWER_UNDERSCORE, object.getDescriptorForType().getName());
     }
 
     private static Message.Builder request(String kind) {

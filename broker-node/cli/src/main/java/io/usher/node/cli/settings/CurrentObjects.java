@@ -9,6 +9,7 @@ import io.usher.node.cli.output.table.RoleGrantTable;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GetBrandingRequest;
+import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.ListFoldersRequest;
@@ -24,15 +25,20 @@ import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SiteServiceGrpc;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The objects that a site has at present. */
 final class CurrentObjects {
     static final Branding NO_BRANDING =
             Branding.newBuilder().setName("branding").build();
+
+    static final SecuritySettings NO_SECURITY =
+            SecuritySettings.newBuilder().setName("securitySettings").build();
 
     private CurrentObjects() {}
 
@@ -55,7 +61,19 @@ final class CurrentObjects {
             case SITE ->
                 List.of(broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
                         .getSite());
-            case BRANDING -> List.of(branding(broker));
+            case SECURITY ->
+                ifSupported(
+                        NO_SECURITY,
+                        () -> broker.call(
+                                        SiteServiceGrpc.getGetSecuritySettingsMethod(),
+                                        GetSecuritySettingsRequest.getDefaultInstance())
+                                .getSecuritySettings());
+            case BRANDING ->
+                ifSupported(
+                        NO_BRANDING,
+                        () -> broker.call(
+                                        SiteServiceGrpc.getGetBrandingMethod(), GetBrandingRequest.getDefaultInstance())
+                                .getBranding());
             case FOLDERS ->
                 pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), ListFoldersRequest.getDefaultInstance())
                         .getFoldersList();
@@ -92,16 +110,15 @@ final class CurrentObjects {
         };
     }
 
-    /** Brokers of the first releases have none. */
-    private static Branding branding(BrokerClient broker) {
+    /** @param absent what stands for the object at a broker of the first releases */
+    private static List<Message> ifSupported(Message absent, Supplier<Message> call) {
         try {
-            return broker.call(SiteServiceGrpc.getGetBrandingMethod(), GetBrandingRequest.getDefaultInstance())
-                    .getBranding();
+            return List.of(call.get());
         } catch (CallFailedException e) {
             if (e.details().decisive().code() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            return NO_BRANDING;
+            return List.of(absent);
         }
     }
 }

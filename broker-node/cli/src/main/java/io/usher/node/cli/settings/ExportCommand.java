@@ -31,10 +31,13 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Print the settings of the site as a file for 'usher apply': only what differs from the defaults.",
-            "It does not include sessions, bindings, brokers, secrets, keys, or whether a host is drained or disabled."
+            ExportCommand.LEFT_OUT
         },
         footer = {"  usher export > site.yaml", "  usher export pools resources", "  usher export pool office lab"})
 public final class ExportCommand extends ClientCommand {
+
+    static final String LEFT_OUT =
+            "Not included: secrets, keys, credentials, brokers, the site's address, bindings, and whether hosts are drained.";
 
     @Parameters(
             arity = "0..*",
@@ -64,10 +67,14 @@ public final class ExportCommand extends ClientCommand {
                     .ifPresent(config -> sections.put(ConfigFile.SECTION, config));
         }
         switch (printer.format()) {
-            case YAML -> printer.raw(notingSize(ExportText.yaml(sections)));
+            case YAML ->
+                printer.raw(notingSize((wanted.isEmpty() ? "# " + LEFT_OUT + "\n" : "") + ExportText.yaml(sections)));
             case JSON -> printer.line(notingSize(ExportText.json(sections)));
             case TABLE, WIDE -> printer.print(table(sections, printer));
             case NAME -> names(sections).forEach(printer::line);
+        }
+        if (wanted.isEmpty() && printer.format() == OutputFormat.JSON) {
+            printNote(LEFT_OUT);
         }
         return ExitCode.DONE;
     }
@@ -123,8 +130,10 @@ public final class ExportCommand extends ClientCommand {
         Optional<SettingsKind> kind = Optional.empty();
         for (String word : wanted) {
             Optional<SettingsKind> next = kind(word);
-            // In "pool branding" the second word is a name, as it was before there was such a section.
-            boolean isName = expectsName && next.orElse(SettingsKind.BRANDING) == SettingsKind.BRANDING;
+            // In "pool security" the second word is a name, as it was before there was such a section.
+            boolean isName = expectsName
+                    && next.filter(one -> one != SettingsKind.BRANDING && one != SettingsKind.SECURITY)
+                            .isEmpty();
             if (!isName && word.equals(ConfigFile.SECTION)) {
                 hasConfig = true;
                 kind = Optional.empty();

@@ -3,8 +3,10 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.RoleGrant;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SettingsExport;
 import io.usher.proto.v1.Site;
 import java.util.EnumMap;
@@ -30,6 +32,16 @@ final class ExportDiff implements DesiredSettings {
                     export.getBranding().toBuilder().setName("branding").build();
             objects.put(SettingsKind.BRANDING, List.of(named));
         }
+        if (export.hasSecuritySettings()) {
+            objects.put(
+                    SettingsKind.SECURITY,
+                    List.of(CurrentObjects.NO_SECURITY.toBuilder()
+                            .mergeFrom(export.getSecuritySettings())
+                            .build()));
+        }
+        if (export.getNotificationRulesCount() > 0) {
+            objects.put(SettingsKind.NOTIFICATIONS, export.getNotificationRulesList());
+        }
     }
 
     /** The kinds that an export has. */
@@ -50,12 +62,13 @@ final class ExportDiff implements DesiredSettings {
             return new ObjectDiff(object, Changes.ALL, List.of(), List.of(), "", Map.of());
         }
         FieldDescriptor etag = object.getDescriptorForType().findFieldByName("etag");
-        // The branding has the site's etag, which an earlier change of the same batch may replace.
-        Message guarded = object instanceof Branding
+        // Branding and security have the site's etag, which an earlier change of the same batch may replace.
+        Message guarded = etag == null || object instanceof Branding || object instanceof SecuritySettings
                 ? object
                 : object.toBuilder().setField(etag, present.getField(etag)).build();
         // A site of a later version may have fields that the other one cannot change; it says which.
-        FieldMask mask = object instanceof Site ? settableOfSite() : Changes.ALL;
+        FieldMask mask =
+                object instanceof Site || object instanceof SecuritySettings ? copiedFields(object) : Changes.ALL;
         return new ObjectDiff(
                 guarded, mask, differences(object, SettingsSource.plain(present)), List.of(), "", Map.of());
     }
@@ -68,12 +81,12 @@ final class ExportDiff implements DesiredSettings {
                 .toList();
     }
 
-    /** Not the display name: it tells this site from the other one. */
-    private static FieldMask settableOfSite() {
+    /** Not those that tell this site from the other one. */
+    private static FieldMask copiedFields(Message object) {
         FieldMask.Builder mask = FieldMask.newBuilder();
-        Site.getDescriptor().getFields().stream()
-                .filter(field -> !SettingsSource.isOwn(field) && field.getNumber() != Site.NAME_FIELD_NUMBER)
-                .forEach(field -> mask.addPaths(field.getName()));
+        SettingKey.of(object.getDescriptorForType()).stream()
+                .filter(key -> !key.declared().getSiteSpecific())
+                .forEach(key -> mask.addPaths(key.field().getName()));
         return mask.build();
     }
 }

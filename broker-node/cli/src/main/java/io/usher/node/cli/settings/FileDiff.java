@@ -16,6 +16,7 @@ import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SettingsChange.Setting;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -235,6 +236,8 @@ final class FileDiff implements DesiredSettings {
 
     private static String text(Message object, SettingKey key) {
         Object value = SettingReader.effectiveValue(object, key);
-        return value.equals(key.unset()) ? "" : SettingWriter.text(key, value);
+        // That a protection is turned off must be plain to see.
+        boolean isShown = object instanceof SecuritySettings && value instanceof Boolean;
+        return value.equals(key.unset()) && !isShown ? "" : SettingWriter.text(key, value);
     }
 }

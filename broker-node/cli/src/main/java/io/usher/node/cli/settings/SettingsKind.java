@@ -10,6 +10,7 @@ import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.Site;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.Optional;
 public enum SettingsKind {
     /** Settings of the site itself. */
     SITE("", Site.getDefaultInstance()),
+    /** The security settings. */
+    SECURITY("", SecuritySettings.getDefaultInstance()),
     /** How the portal presents the site. */
     BRANDING("", Branding.getDefaultInstance()),
     /** Folders of resources. */
@@ -75,6 +78,9 @@ public enum SettingsKind {
     /** The resource name of an object, as in pools/office. */
     String nameOf(String id) {
         String prefix = collection + "/";
+        if (this == SECURITY) {
+            return "securitySettings";
+        }
         return isSingle() ? word() : prefix + (id.startsWith(prefix) ? id.substring(prefix.length()) : id);
     }
 

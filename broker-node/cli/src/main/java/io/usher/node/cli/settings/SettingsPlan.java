@@ -4,12 +4,14 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.siteconfig.ServedConfig;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsExport;
@@ -36,10 +38,13 @@ public final class SettingsPlan {
     private static final Set<SettingsKind> REMOVED_FIRST =
             Set.of(SettingsKind.RESOURCES, SettingsKind.SCHEDULES, SettingsKind.NOTIFICATIONS);
 
+    /** From this feature level on, a site has branding and security settings. */
     private static final int LEVEL_OF_BRANDING = 4;
 
     /** From this feature level on, a batch may change the configuration and the branding. */
     private static final int LEVEL_OF_CONFIG = 5;
+    /** From this one on, it may also change the security settings. */
+    private static final int LEVEL_OF_SECURITY = 6;
 
     private enum Mode {
         /** Objects that the files do not name stay, and are not shown. */
@@ -153,9 +158,9 @@ public final class SettingsPlan {
             return followUp(change, Changes.add(host), diff);
         }
         var request = isNew ? Changes.create(diff.object()) : Changes.update(diff.object(), diff.mask());
-        if (diff.object() instanceof Branding && featureLevel() < LEVEL_OF_CONFIG) {
-            return mode == Mode.COPY && featureLevel() < LEVEL_OF_BRANDING
-                    ? needsLevel(diff.name(), LEVEL_OF_BRANDING)
+        if (cannotBeInBatch(diff.object())) {
+            return mode == Mode.COPY && featureLevel() < neededLevel(diff)
+                    ? needsLevel(diff.name(), neededLevel(diff))
                     : followUp(change, Changes.request(request), diff);
         }
         return new PlannedChange(
@@ -164,6 +169,18 @@ public final class SettingsPlan {
                 Optional.empty(),
                 diff.place(),
                 diff.lines());
+    }
+
+    private boolean cannotBeInBatch(Message object) {
+        return (object instanceof Branding && featureLevel() < LEVEL_OF_CONFIG)
+                || (object instanceof SecuritySettings && featureLevel() < LEVEL_OF_SECURITY);
+    }
+
+    private static int neededLevel(ObjectDiff diff) {
+        return SettingKey.of(diff.object().getDescriptorForType()).stream()
+                .filter(key -> diff.fields().contains(key.field().getName()))
+                .mapToInt(key -> key.declared().getLevel())
+                .reduce(LEVEL_OF_BRANDING, Math::max);
     }
 
     private static PlannedChange followUp(SettingsChange change, Message request, ObjectDiff diff) {

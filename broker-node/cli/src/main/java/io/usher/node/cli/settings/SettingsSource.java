@@ -7,10 +7,12 @@ import io.usher.node.cli.siteconfig.ServedConfig;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.Folder;
+import io.usher.proto.v1.NotificationRule;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SettingsExport;
 import io.usher.proto.v1.Site;
 import java.util.ArrayList;
@@ -33,6 +35,13 @@ public final class SettingsSource {
         if (!branding.equals(CurrentObjects.NO_BRANDING)) {
             export.setBranding(branding);
         }
+        SecuritySettings security =
+                plain(all(SettingsKind.SECURITY, SecuritySettings.class, broker).get(0));
+        if (!security.equals(CurrentObjects.NO_SECURITY)) {
+            export.setSecuritySettings(security);
+        }
+        all(SettingsKind.NOTIFICATIONS, NotificationRule.class, broker)
+                .forEach(rule -> export.addNotificationRules(plain(rule)));
         return export.addAllConfig(ConfigPlan.portable(ServedConfig.readIfSupported(broker)))
                 .addAllFolders(outermostFirst(all(SettingsKind.FOLDERS, Folder.class, broker)))
                 .addAllPools(all(SettingsKind.POOLS, Pool.class, broker))
@@ -70,7 +79,13 @@ public final class SettingsSource {
 
     /** Returns the settings without the site-specific fields. */
     public static SettingsExport portable(SettingsExport settings) {
-        SettingsExport.Builder portable = SettingsExport.newBuilder().setSite(plain(settings.getSite()));
+        SettingsExport.Builder portable = settings.toBuilder()
+                .setSite(plain(settings.getSite()))
+                .clearFolders()
+                .clearPools()
+                .clearResources()
+                .clearSchedules()
+                .clearRoleGrants();
         settings.getFoldersList().forEach(folder -> portable.addFolders(plain(folder)));
         settings.getPoolsList().forEach(pool -> portable.addPools(plain(pool)));
         settings.getResourcesList().forEach(resource -> portable.addResources(plain(resource)));
@@ -78,10 +93,7 @@ public final class SettingsSource {
         settings.getRoleGrantsList()
                 .forEach(grant ->
                         portable.addRoleGrants(grant.toBuilder().clearRevision().build()));
-        if (settings.hasBranding()) {
-            portable.setBranding(settings.getBranding());
-        }
-        return portable.addAllConfig(settings.getConfigList()).build();
+        return portable.build();
     }
 
     /** An object without its etag, what the broker counts, and what tells one site from the other. */

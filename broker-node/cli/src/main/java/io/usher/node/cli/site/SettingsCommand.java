@@ -45,15 +45,19 @@ final class SettingsCommand {
             description = {
                 "Print the settings of the site as JSON, or as YAML with -o yaml, for 'usher site copy-settings"
                         + " --from-file'.",
-                "They include the settings of the site itself, folders, pools, resources with their rules,"
-                        + " schedules, roles, branding and configuration, but no hosts, sessions, bindings, brokers,"
-                        + " secrets or keys."
+                Export.LEFT_OUT
             },
             footer = "  usher site export-settings > head-office.json")
     static final class Export extends ClientCommand {
+
+        static final String LEFT_OUT =
+                "Not included: secrets, keys, credentials, brokers, hosts, bindings, and the site's display name,"
+                        + " address, portal name and certificate.";
+
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             printer.message(SettingsSource.portable(SettingsSource.read(broker)));
+            printNote(LEFT_OUT);
             return ExitCode.DONE;
         }
     }
@@ -63,7 +67,8 @@ final class SettingsCommand {
             name = "copy-settings",
             description = {
                 "Copy the settings of another site to this one: folders, pools, resources, rules, schedules,"
-                        + " roles, and the settings of the site itself except its display name. Nothing is"
+                        + " notification rules, roles, security settings, and the settings of the site itself except its"
+                        + " display name. Nothing is"
                         + " deleted, and no role is revoked; hosts, sessions, bindings, brokers and keys stay as"
                         + " they are.",
                 "Objects of the same name are replaced, unless they change meanwhile. The site checks all changes"

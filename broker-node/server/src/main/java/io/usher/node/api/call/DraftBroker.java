@@ -4,6 +4,7 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.Reply;
 import io.usher.core.command.UpdateBranding;
+import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.decide.SettingsDraft;
 import io.usher.core.model.factor.SecondFactorPolicy;
@@ -51,17 +52,28 @@ public final class DraftBroker implements ReplicatedBroker {
     }
 
     /**
-     * The site and its branding share an etag. The first change of either guards both, and the second would expect a
-     * position that exists only in the draft.
+     * The site, its branding and its security settings share an etag. The first change of one guards all, and a later
+     * one would expect a position that exists only in the draft.
      */
     private Command forTheLog(Command command) {
-        if (command instanceof UpdateBranding update && commands.stream().anyMatch(UpdateSite.class::isInstance)) {
+        if (commands.stream().noneMatch(DraftBroker::changesSite)) {
+            return command;
+        }
+        if (command instanceof UpdateBranding update) {
             return new UpdateBranding(Optional.empty(), update.branding());
         }
-        if (command instanceof UpdateSite update && commands.stream().anyMatch(UpdateBranding.class::isInstance)) {
-            return new UpdateSite(Optional.empty(), update.displayName(), update.settings());
+        if (command instanceof UpdateSecuritySettings update) {
+            return new UpdateSecuritySettings(Optional.empty(), update.security());
         }
-        return command;
+        return command instanceof UpdateSite update
+                ? new UpdateSite(Optional.empty(), update.displayName(), update.settings())
+                : command;
+    }
+
+    private static boolean changesSite(Command command) {
+        return command instanceof UpdateSite
+                || command instanceof UpdateBranding
+                || command instanceof UpdateSecuritySettings;
     }
 
     @Override

@@ -1,0 +1,122 @@
+package io.usher.node.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.SecuritySettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The section security of settings files and copies, at each feature level. */
+class SecurityInFilesTest {
+
+    private static final String PROTECTED =
+            "security update --strict --second-factor required --enroll-until 2027-03-01";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6})
+    void aRebuiltSiteRequiresTheSecondFactorToo(int level) throws IOException {
+        try (SampleBroker first = at(level);
+                SampleBroker applied = at(level);
+                SampleBroker copied = at(level)) {
+            succeeds(first, PROTECTED);
+            succeeds(first, "site update --host-lease 5s");
+
+            succeeds(applied, apply(succeeds(first, "export").out()));
+            succeeds(copied, "site copy-settings --from " + first.address());
+
+            assertThat(security(first).secondFactor().required()).isTrue();
+            assertThat(List.of(security(applied), security(copied))).containsOnly(security(first));
+        }
+    }
+
+    @Test
+    void aFileOrCopyOfAnEarlierReleaseLeavesThemAlone() throws IOException {
+        try (SampleBroker broker = at(6)) {
+            succeeds(broker, PROTECTED);
+            SecuritySettings before = security(broker);
+
+            succeeds(
+                    broker,
+                    apply("site: {host-lease: 5s}\nbranding: {title: A}\nconfig: {}\nsecurity:") + " --prune --yes");
+            succeeds(broker, apply("security: {}") + " --prune --yes");
+            succeeds(
+                    broker,
+                    "site copy-settings --from-file "
+                            + Files.writeString(folder.resolve("old.json"), "{\"site\": {}}"));
+
+            assertThat(security(broker)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void anExportSaysWhatANewSiteWouldHaveOnAndAResetTurnsItOn() throws IOException {
+        try (SampleBroker broker = at(6)) {
+            assertThat(succeeds(broker, "export").out())
+                    .startsWith("# Not included: secrets")
+                    .contains("  strict: false\n");
+
+            succeeds(broker, apply("security:\n  strict:"));
+
+            assertThat(security(broker).strict()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void aRefusedValueChangesNothing(int level) throws IOException {
+        try (SampleBroker broker = at(level)) {
+            Run run = run(broker, apply("pools: {new: {}}\nsecurity: {sign-in-lifetime: 1m}"));
+
+            assertThat(run.err()).contains("nothing was changed", "site.yaml:2", "sign-in lifetime");
+            assertThat(succeeds(broker, "pool list -o name").out()).doesNotContain("pools/new");
+        }
+    }
+
+    @Test
+    void aCopySaysThatASiteIsTooOldForThem() throws IOException {
+        try (SampleBroker first = at(6);
+                SampleBroker old = at(4)) {
+            succeeds(first, PROTECTED + " --close-tunnels");
+
+            assertThat(succeeds(old, "site copy-settings --from " + first.address())
+                            .out())
+                    .containsPattern("securitySettings .* it needs feature level 5");
+        }
+    }
+
+    private static SampleBroker at(int level) throws IOException {
+        SampleBroker broker = new SampleBroker();
+        broker.commit(new RaiseFeatureLevel(new FeatureLevel(level)));
+        return broker;
+    }
+
+    private static SecuritySettings security(SampleBroker broker) {
+        return broker.view().securitySettings();
+    }
+
+    private String apply(String settings) throws IOException {
+        return "apply -f " + Files.writeString(folder.resolve("site.yaml"), settings);
+    }
+
+    private static Run succeeds(SampleBroker broker, String command) {
+        Run run = run(broker, command);
+        assertThat(run.exit()).as("%s: %s", command, run.err()).isZero();
+        return run;
+    }
+
+    private static Run run(SampleBroker broker, String command) {
+        return Run.in(Map.of("USHER_SERVER", broker.address()), command.split(" "));
+    }
+}
