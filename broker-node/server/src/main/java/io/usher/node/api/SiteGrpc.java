@@ -13,6 +13,7 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Update;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.mapping.PortalLinks;
 import io.usher.node.api.mapping.SiteMapping;
 import io.usher.node.api.membership.SiteUpgrade;
 import io.usher.node.api.security.SecuritySettingsKind;
@@ -89,12 +90,16 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
             GetSecuritySettingsRequest request, StreamObserver<GetSecuritySettingsResponse> observer) {
         calls.answer(
                 observer,
-                call -> call.read(request.getConsistency(), new SecuritySettingsKind()::find)
-                        .thenApply(found -> GetSecuritySettingsResponse.newBuilder()
+                call -> call.read(
+                                request.getConsistency(),
+                                view -> new SecuritySettingsKind()
+                                        .find(view)
+                                        .map(settings -> GetSecuritySettingsResponse.newBuilder()
+                                                .setSecuritySettings(settings.object())
+                                                .setEffectivePortalUrl(PortalLinks.url(view))))
+                        .thenApply(found -> found.value()
+                                .orElseThrow(() -> ApiException.of(NOT_FOUNDED))
                                 .setHeader(call.header(found))
-                                .setSecuritySettings(found.value()
-                                        .orElseThrow(() -> ApiException.of(NOT_FOUNDED))
-                                        .object())
                                 .build()));
     }
 

@@ -24,6 +24,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -45,8 +46,8 @@ public final class ConsoleCommand extends ClientCommand {
             paramLabel = "URL",
             converter = PortalAddress.class,
             description =
-                    "Address of a gateway's portal. Default: the site's portal URL, or else port 443 of the broker"
-                            + " that answers.")
+                    "Address of a gateway's portal. Default: the portal's name, the site's address, or else port 443 of"
+                            + " the broker that answers.")
     private Optional<String> url = Optional.empty();
 
     @Override
@@ -75,11 +76,16 @@ public final class ConsoleCommand extends ClientCommand {
         return ExitCode.DONE;
     }
 
-    private static Optional<String> portalOfSite(BrokerClient broker) {
+    /** Brokers of earlier releases send only the portal URL. */
+    static Optional<String> portalOfSite(BrokerClient broker) {
         try {
             GetSecuritySettingsResponse response = broker.call(
                     SiteServiceGrpc.getGetSecuritySettingsMethod(), GetSecuritySettingsRequest.getDefaultInstance());
-            return Optional.of(response.getSecuritySettings().getPortalUrl()).filter(known -> !known.isEmpty());
+            return Stream.of(
+                            response.getEffectivePortalUrl(),
+                            response.getSecuritySettings().getPortalUrl())
+                    .filter(known -> !known.isEmpty())
+                    .findFirst();
         } catch (CallFailedException e) {
             if (e.details().decisive().code() == Status.Code.UNIMPLEMENTED) {
                 // A broker of an earlier release.

@@ -17,13 +17,11 @@ import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.wire.SignInToken;
-import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.ListSecondFactorsRequest;
 import io.usher.proto.v1.ListSecondFactorsResponse;
 import io.usher.proto.v1.ResetSecondFactorsRequest;
 import io.usher.proto.v1.ResetSecondFactorsResponse;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
-import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UserSecondFactors;
 import java.util.List;
 import java.util.Optional;
@@ -131,15 +129,9 @@ public final class SecondFactorCommand extends CommandGroup {
         }
 
         private String portalOfSite(BrokerClient broker) {
-            String known = broker.call(
-                            SiteServiceGrpc.getGetSecuritySettingsMethod(),
-                            GetSecuritySettingsRequest.getDefaultInstance())
-                    .getSecuritySettings()
-                    .getPortalUrl();
-            if (known.isEmpty()) {
-                throw new ParameterException(command.commandLine(), "the site has no portal URL; give --url");
-            }
-            return known;
+            return ConsoleCommand.portalOfSite(broker)
+                    .orElseThrow(() -> new ParameterException(
+                            command.commandLine(), "the site has no portal name or address; give --url"));
         }
 
         @Override

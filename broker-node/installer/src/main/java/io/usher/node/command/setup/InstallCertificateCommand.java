@@ -76,7 +76,7 @@ public final class InstallCertificateCommand extends SetupCommand {
                     new LocalBroker(folders()), portal.url(), host -> wantedName.isEmpty() || installed.covers(host)));
         } else {
             notes.add("For the link of 'usher console', run this once as an administrator:");
-            notes.add("  usher security update --portal-url " + portal.url());
+            notes.add("  usher site config set security.portal-url=" + portal.url());
         }
         notes.add("Users sign in and open their desktops at:");
         notes.add("  " + portal.url());

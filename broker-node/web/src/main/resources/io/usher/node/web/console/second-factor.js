@@ -19,13 +19,13 @@ const SECRET_BYTES = 32;
  * @returns {Promise<Factors>}
  */
 export async function readFactors(user) {
-  const [{ users: [own] }, { securitySettings }] = await Promise.all([
+  const [{ users: [own] }, { securitySettings, effectivePortalUrl }] = await Promise.all([
     ask("SecondFactorService/ListSecondFactors", { user }), ask("SiteService/GetSecuritySettings")
   ]);
   const { secondFactorRequired, enrollEndTime, portalUrl } = securitySettings;
   return {
     own, isRequired: secondFactorRequired, mayEnroll: !own && (!enrollEndTime || enrollEndTime > now()),
-    portalUrl: portalUrl || (isInPortal() ? location.origin : "")
+    portalUrl: portalUrl || (isInPortal() ? location.origin : effectivePortalUrl)
   };
 }
 
