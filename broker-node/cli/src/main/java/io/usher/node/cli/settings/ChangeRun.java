@@ -10,6 +10,7 @@ import io.usher.node.cli.FailureText;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.settings.PlannedChange.FollowUp;
 import io.usher.node.config.option.RawValue;
 import io.usher.proto.v1.ChangeSettingsRequest;

@@ -1,11 +1,11 @@
 package io.usher.node.cli.settings;
 
+import io.usher.node.cli.schema.Changes;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.output.table.RoleGrantTable;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GetBrandingRequest;
@@ -22,7 +22,6 @@ import io.usher.proto.v1.ListSchedulesRequest;
 import io.usher.proto.v1.NotificationServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
 import io.usher.proto.v1.ResourceServiceGrpc;
-import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SecuritySettings;
@@ -45,14 +44,8 @@ final class CurrentObjects {
     /** All objects of a kind by name, in the order in which the site tells them. */
     static Map<String, Message> of(SettingsKind kind, BrokerClient broker) {
         Map<String, Message> objects = new LinkedHashMap<>();
-        list(kind, broker).forEach(object -> objects.put(nameOf(object), object));
+        list(kind, broker).forEach(object -> objects.put(Changes.nameOf(object), object));
         return objects;
-    }
-
-    static String nameOf(Message object) {
-        return object instanceof RoleGrant grant
-                ? "roles/" + RoleGrantTable.word(grant.getRole()) + " " + grant.getIdentity()
-                : (String) object.getField(object.getDescriptorForType().findFieldByName("name"));
     }
 
     private static List<? extends Message> list(SettingsKind kind, BrokerClient broker) {

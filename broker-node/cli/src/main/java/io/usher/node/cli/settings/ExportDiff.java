@@ -3,6 +3,7 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.RoleGrant;
@@ -52,7 +53,7 @@ final class ExportDiff implements DesiredSettings {
     @Override
     public List<ObjectDiff> compare(SettingsKind kind, Map<String, Message> present) {
         return objects.getOrDefault(kind, List.of()).stream()
-                .map(object -> diff(SettingsSource.plain(object), present.get(CurrentObjects.nameOf(object))))
+                .map(object -> diff(SettingsSource.plain(object), present.get(Changes.nameOf(object))))
                 .toList();
     }
 

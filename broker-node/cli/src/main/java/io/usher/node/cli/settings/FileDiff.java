@@ -9,6 +9,7 @@ import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.StartConverter.Start;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.cli.schema.SettingWriter;
 import io.usher.node.wire.SettingKey;
@@ -65,7 +66,7 @@ final class FileDiff implements DesiredSettings {
         Map<String, Message> after = new LinkedHashMap<>(present);
         folders.forEach(folder -> after.put(folder.name(), folder.object()));
         List<String> order = SettingsSource.outermostFirst(after.values()).stream()
-                .map(CurrentObjects::nameOf)
+                .map(Changes::nameOf)
                 .toList();
         return folders.stream()
                 .sorted(Comparator.comparing(folder -> order.indexOf(folder.name())))

@@ -2,6 +2,7 @@ package io.usher.node.cli.settings;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.usher.node.cli.schema.Changes;
 import io.usher.proto.v1.SettingsChange.Setting;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,6 @@ record ObjectDiff(
     }
 
     String name() {
-        return CurrentObjects.nameOf(object);
+        return Changes.nameOf(object);
     }
 }

@@ -6,6 +6,7 @@ import io.usher.client.CallFailedException;
 import io.usher.client.Failure;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.schema.Changes;
 import io.usher.proto.v1.SettingsChange.Change;
 import java.util.HashSet;
 import java.util.List;

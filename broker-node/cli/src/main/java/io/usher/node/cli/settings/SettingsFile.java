@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Timestamp;
 import io.usher.node.cli.output.IconText;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.cli.settings.DesiredObject.Doubt;
 import io.usher.node.config.option.ConfigErrors;
@@ -241,8 +242,7 @@ public final class SettingsFile {
     private void grant(Role role, String identity, ValueOrigin place, List<Doubt> doubts) {
         RoleGrant grant =
                 RoleGrant.newBuilder().setRole(role).setIdentity(identity).build();
-        add(new DesiredObject(
-                SettingsKind.ROLES, CurrentObjects.nameOf(grant), grant, Map.of(), doubts, Map.of(), place));
+        add(new DesiredObject(SettingsKind.ROLES, Changes.nameOf(grant), grant, Map.of(), doubts, Map.of(), place));
     }
 
     private void add(DesiredObject object) {

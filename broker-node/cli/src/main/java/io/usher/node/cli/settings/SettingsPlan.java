@@ -3,6 +3,7 @@ package io.usher.node.cli.settings;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.siteconfig.ServedConfig;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.Branding;
@@ -125,9 +126,9 @@ public final class SettingsPlan {
         Collection<? extends Message> all =
                 kind == SettingsKind.FOLDERS ? SettingsSource.outermostFirst(present.values()) : present.values();
         List<Message> others = new ArrayList<>(all);
-        others.removeIf(object -> named.contains(CurrentObjects.nameOf(object)));
+        others.removeIf(object -> named.contains(Changes.nameOf(object)));
         if (mode == Mode.COPY) {
-            others.forEach(object -> steps.add(nothing(CurrentObjects.nameOf(object), Change.CHANGE_KEPT, "")));
+            others.forEach(object -> steps.add(nothing(Changes.nameOf(object), Change.CHANGE_KEPT, "")));
         } else if (mode == Mode.PRUNE && kind.canBeDeleted()) {
             List<PlannedChange> removals = REMOVED_FIRST.contains(kind) ? first : last;
             Collections.reverse(others);
@@ -207,8 +208,7 @@ public final class SettingsPlan {
 
     private static PlannedChange removal(Message object) {
         return new PlannedChange(
-                change(CurrentObjects.nameOf(object), Change.CHANGE_DELETE).build(),
-                Optional.of(Changes.delete(object)));
+                change(Changes.nameOf(object), Change.CHANGE_DELETE).build(), Optional.of(Changes.delete(object)));
     }
 
     static PlannedChange nothing(String name, Change change, String note) {

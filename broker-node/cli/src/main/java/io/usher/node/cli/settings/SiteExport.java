@@ -2,6 +2,7 @@ package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.cli.schema.SettingWriter;
 import io.usher.node.wire.SettingKey;
@@ -38,7 +39,7 @@ final class SiteExport {
             }
             // A file makes no hosts with an agent, so one without settings of its own says nothing.
             if (kind != SettingsKind.HOSTS || isChosen || !settings.isEmpty()) {
-                section.put(Wording.id(CurrentObjects.nameOf(object)), settings);
+                section.put(Wording.id(Changes.nameOf(object)), settings);
             }
         }
         return Optional.<Object>of(section).filter(map -> !section.isEmpty());

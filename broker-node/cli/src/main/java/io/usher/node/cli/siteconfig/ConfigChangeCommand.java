@@ -1,5 +1,17 @@
 package io.usher.node.cli.siteconfig;
 
+import io.usher.proto.v1.ResponseHeader;
+import io.usher.proto.v1.SharedAddress;
+import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.node.cli.schema.Changes;
+import io.usher.proto.v1.ReadConsistency;
+import picocli.CommandLine.ParameterException;
+import java.util.HashMap;
+import io.usher.proto.v1.SecuritySettings;
+import io.usher.proto.v1.SetSharedAddressRequest;
+import io.usher.proto.v1.ChangeSettingsRequest;
+import com.google.protobuf.Message;
+import io.usher.proto.v1.RemoveSharedAddressRequest;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
@@ -9,6 +21,7 @@ import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.security.LockoutOption;
+import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
@@ -36,24 +49,122 @@ abstract class ConfigChangeCommand extends ChangeCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask before sign-ins are ended. Without a terminal the command never asks.")
+            description =
+                    "Do not ask before sign-ins are ended, or the site's address is removed. Without a terminal, the"
+                            + " latter needs this option.")
     private boolean isConfirmed;
 
     final ExitCode save(
-            BrokerClient broker, Printer printer, ServedConfig site, List<SiteConfigValue> changes, String user) {
+            BrokerClient broker, Printer printer, SiteValues values, List<SiteConfigValue> changes, String user) {
+        ServedConfig site = values.keys();
+        List<SiteValues.Update> updates = values.updates(changes, now());
         UpdateSiteConfigRequest request = UpdateSiteConfigRequest.newBuilder()
-                .addAllChanges(changes)
+                .addAllChanges(changes.stream()
+                        .filter(change -> SiteObject.of(change.getKey()).isEmpty())
+                        .toList())
                 .setEtag(etag)
                 .setAllowLockout(allowsLockout)
                 .build();
-        tests.requirePassed(this, broker, printer, request, user);
-        confirmSignOuts(broker, request);
-        UpdateSiteConfigResponse response = broker.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), request);
+        requireCombinable(request, updates);
+        if (request.getChangesCount() > 0) {
+            tests.requirePassed(this, broker, printer, request, user);
+            confirmSignOuts(broker, request);
+        }
+        UpdateSiteConfigResponse.Builder response = send(broker, request, updates).toBuilder();
+        Map<String, List<String>> after = new HashMap<>(ConfigTexts.fromProto(request.getChangesList()));
+        for (SiteValues.Update update : updates) {
+            after.putAll(update.after());
+            response.addAllChangedKeys(update.after().keySet());
+        }
+        print(printer, site, response.build(), after);
+        warnOfPortalUrl(broker, after);
+        return ExitCode.DONE;
+    }
+
+    private void requireCombinable(UpdateSiteConfigRequest config, List<SiteValues.Update> updates) {
+        if (!updates.isEmpty() && !etag.isEmpty()) {
+            throw new ParameterException(
+                    spec().commandLine(),
+                    "--etag does not cover the section "
+                            + updates.get(0).object().id());
+        }
+        if (updates.stream().anyMatch(update -> update.object() == SiteObject.ADDRESS)
+                && updates.size() + config.getChangesCount() > 1) {
+            throw new ParameterException(spec().commandLine(), "change the address in a command of its own");
+        }
+    }
+
+    /** Makes all changes or none. A single one needs no batch, and so no higher feature level. */
+    private UpdateSiteConfigResponse send(
+            BrokerClient broker, UpdateSiteConfigRequest config, List<SiteValues.Update> updates) {
+        boolean hasConfig = config.getChangesCount() > 0;
+        if (updates.isEmpty()) {
+            return hasConfig
+                    ? broker.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), config)
+                    : UpdateSiteConfigResponse.getDefaultInstance();
+        }
+        if (updates.size() == 1 && !hasConfig) {
+            Message response = Changes.send(request(updates.get(0)), broker);
+            return UpdateSiteConfigResponse.newBuilder()
+                    .setHeader((ResponseHeader)
+                            response.getField(response.getDescriptorForType().findFieldByName("header")))
+                    .build();
+        }
+        ChangeSettingsRequest.Builder batch = ChangeSettingsRequest.newBuilder().setAllowLockout(allowsLockout);
+        updates.forEach(update -> batch.addChanges(Changes.update(update.changed(), update.mask())));
+        if (hasConfig) {
+            batch.addChangesBuilder().setUpdateSiteConfig(config);
+        }
+        // The answer to a batch does not say which keys have changed.
+        UpdateSiteConfigResponse trial =
+                hasConfig ? dryRun(broker, config) : UpdateSiteConfigResponse.getDefaultInstance();
+        return trial.toBuilder()
+                .setHeader(broker.call(SettingsServiceGrpc.getChangeSettingsMethod(), batch.build())
+                        .getHeader())
+                .build();
+    }
+
+    private Message request(SiteValues.Update update) {
+        if (!(update.changed() instanceof SharedAddress address)) {
+            return Changes.request(Changes.update(update.changed(), update.mask()));
+        }
+        if (!address.equals(SharedAddress.getDefaultInstance())) {
+            return SetSharedAddressRequest.newBuilder()
+                    .setSharedAddress(address)
+                    .build();
+        }
+        if (!isDryRun() && !isConfirmed) {
+            new Confirmation()
+                    .require(
+                            this,
+                            "disconnects the users at the site's address",
+                            "Remove the address of the site, and disconnect its users?");
+        }
+        return RemoveSharedAddressRequest.getDefaultInstance();
+    }
+
+    /** 'usher site create --name' sets a portal URL, which a later name does not replace. */
+    private void warnOfPortalUrl(BrokerClient broker, Map<String, List<String>> after) {
+        List<String> names = after.getOrDefault(PortalSection.NAMES.name(), List.of());
+        if (!names.isEmpty() && !after.containsKey("security.portal-url")) {
+            String url = ((SecuritySettings)
+                            SiteObject.SECURITY.read(broker, ReadConsistency.READ_CONSISTENCY_UNSPECIFIED))
+                    .getPortalUrl();
+            if (!url.isEmpty()
+                    && names.stream().noneMatch(url.replaceAll("^https://|:[0-9]+$", "")::equalsIgnoreCase)) {
+                printNote(
+                        "warning: links still lead to " + url + "; see 'usher site config unset security.portal-url'");
+            }
+        }
+    }
+
+    private void print(
+            Printer printer, ServedConfig site, UpdateSiteConfigResponse response, Map<String, List<String>> after) {
         List<String> keys = response.getChangedKeysList();
         List<SiteConfigSetting> changed = site.settings().stream()
                 .filter(setting -> keys.contains(setting.getKey()))
                 .toList();
-        printer.list(response, changed, layout(ConfigTexts.fromProto(changes)));
+        printer.list(response, changed, layout(after));
         if (changed.isEmpty()) {
             printNote("Nothing to change: the site already has this configuration");
         } else {
@@ -65,20 +176,22 @@ abstract class ConfigChangeCommand extends ChangeCommand {
                 .flatMap(section -> section.getMachinesList().stream())
                 .filter(machine -> machine.getState() == SiteConfigMachine.State.STATE_OVERRIDDEN)
                 .forEach(machine -> printNote(ConfigShowCommand.warning(machine)));
-        return ExitCode.DONE;
     }
 
     private void confirmSignOuts(BrokerClient broker, UpdateSiteConfigRequest request) {
         if (isDryRun() || isConfirmed || !surroundings().terminal().isInteractive()) {
             return;
         }
+        int count = dryRun(broker, request).getEndedSignIns();
+        String question = "This ends " + count + (count == 1 ? " sign-in" : " sign-ins") + ". Continue?";
+        if (count > 0 && !surroundings().terminal().confirms(question)) {
+            throw Confirmation.declined();
+        }
+    }
+
+    private static UpdateSiteConfigResponse dryRun(BrokerClient broker, UpdateSiteConfigRequest request) {
         try (BrokerClient trial = broker.asDryRun()) {
-            int count = trial.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), request)
-                    .getEndedSignIns();
-            String question = "This ends " + count + (count == 1 ? " sign-in" : " sign-ins") + ". Continue?";
-            if (count > 0 && !surroundings().terminal().confirms(question)) {
-                throw Confirmation.declined();
-            }
+            return trial.call(SiteConfigServiceGrpc.getUpdateSiteConfigMethod(), request);
         }
     }
 

@@ -46,21 +46,22 @@ final class ConfigShowCommand extends ReadCommand {
         GetSiteConfigResponse response = broker.call(
                 SiteConfigServiceGrpc.getGetSiteConfigMethod(),
                 GetSiteConfigRequest.newBuilder().setConsistency(consistency()).build());
-        ServedConfig site = new ServedConfig(response.getConfig());
+        ServedConfig site = SiteValues.read(
+                        broker,
+                        response.getConfig(),
+                        consistency(),
+                        object -> name.map(object::isNamedBy).orElse(true))
+                .keys();
         List<SiteConfigSetting> chosen = name.map(site::matching).orElseGet(site::settings);
         List<SiteConfigSetting> shown = chosen.stream()
                 .filter(setting -> all || name.isPresent() || setting.getIsSet())
                 .toList();
-        List<SiteConfigSection> sections = response.getConfig().getSectionsList().stream()
+        List<SiteConfigSection> sections = site.config().getSectionsList().stream()
                 .filter(section -> !Collections.disjoint(section.getSettingsList(), chosen))
                 .toList();
         GetSiteConfigResponse.Builder printed = response.toBuilder();
         printed.getConfigBuilder().clearSections().addAllSections(sections);
-        if (shown.isEmpty() && printer.isForPeople()) {
-            printer.line("No key is set; see 'usher site config show --all'");
-        } else {
-            printer.list(printed.build(), shown, TABLE);
-        }
+        printer.list(printed.build(), shown, TABLE);
         if (!printer.isForPrograms()) {
             shown.stream()
                     .filter(setting -> !setting.getError().isEmpty())

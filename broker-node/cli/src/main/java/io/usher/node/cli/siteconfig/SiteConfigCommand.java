@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "config",
         mixinStandardHelpOptions = true,
-        description = "Configure the directory, identity provider, mail and more for all machines of the site.")
+        description =
+                "Show or change all site-wide values: timeouts, security, branding, address, directory, mail and more.")
 @Subcommands({
     ConfigShowCommand.class,
     SiteConfigCommand.Set.class,
@@ -37,6 +38,7 @@ public final class SiteConfigCommand extends CommandGroup {
             },
             footer = {
                 "  usher site config set windows.domain=corp.example",
+                "  usher site config set site.disconnected-timeout=8h security.second-factor=required",
                 "  usher site config set --prompt sign-in.directory.password --user vera"
             })
     static final class Set extends ConfigChangeCommand {
@@ -48,9 +50,9 @@ public final class SiteConfigCommand extends CommandGroup {
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
-            ServedConfig site = ServedConfig.read(broker);
+            SiteValues site = SiteValues.forChange(broker, values.arguments(pairs));
             List<SiteConfigValue> changes =
-                    values.changes(site, pairs, surroundings().terminal());
+                    values.changes(site.keys(), pairs, surroundings().terminal());
             if (changes.isEmpty()) {
                 throw new ParameterException(spec().commandLine(), "expected KEY=VALUE, --from-file or --prompt");
             }
@@ -69,8 +71,8 @@ public final class SiteConfigCommand extends CommandGroup {
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
-            ServedConfig site = ServedConfig.read(broker);
-            return save(broker, printer, site, ValueOptions.removals(site, names), "");
+            SiteValues site = SiteValues.forChange(broker, names);
+            return save(broker, printer, site, ValueOptions.removals(site.keys(), names), "");
         }
     }
 

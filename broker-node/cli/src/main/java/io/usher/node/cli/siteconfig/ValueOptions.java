@@ -1,5 +1,6 @@
 package io.usher.node.cli.siteconfig;
 
+import java.util.stream.Stream;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
@@ -31,6 +32,11 @@ final class ValueOptions {
 
     String user() {
         return user;
+    }
+
+    /** Returns the KEY=VALUE arguments, and those of these options that begin with a key. */
+    List<String> arguments(List<String> pairs) {
+        return Stream.of(pairs, files, prompts, unset).flatMap(List::stream).toList();
     }
 
     /** Returns the changes of these options and of the KEY=VALUE arguments. */

@@ -1,4 +1,4 @@
-/** The commands for the site's configuration. The brokers describe its keys. */
+/** The commands for site-wide values. The brokers describe the keys of the configuration. */
 @NullMarked
 package io.usher.node.cli.siteconfig;
 

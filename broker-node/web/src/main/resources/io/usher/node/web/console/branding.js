@@ -51,7 +51,7 @@ function logoPart(before) {
   return {
     fields: [
       {
-        name: "logo", label: "Logo", kind: "choice", isOptional: true,
+        name: "logo", label: "Logo", kind: "choice", isOptional: true, value: before && "current",
         choices: [...before ? [["current", "Current logo"]] : [], ["", "None"], ["file", "Upload a file"]]
       },
       {

@@ -1,5 +1,8 @@
 // The settings of the whole site: its own, those for security, and each section of its configuration.
+import { link } from "./address.js";
 import { ask } from "./api.js";
+import { editBranding } from "./branding.js";
+import { may } from "./caller.js";
 import { editSection, isConfigured, machineNote, readSections, removeSection } from "./config-form.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
@@ -12,24 +15,25 @@ import { many, sentence } from "./words.js";
 /** @typedef {{ virtualIp: string, loadBalancer: string }} Address */
 
 export async function read() {
-  const [{ site }, { securitySettings }, sections] = await Promise.all(
-    [ask("SiteService/GetSite"), ask("SiteService/GetSecuritySettings"), readSections()]);
-  return { site, securitySettings, sections };
+  const [{ site }, { securitySettings }, { branding }, sections] = await Promise.all([
+    ask("SiteService/GetSite"), ask("SiteService/GetSecuritySettings"), ask("SiteService/GetBranding"), readSections()
+  ]);
+  return { site, securitySettings, branding, sections };
 }
 
 /**
  * @param {Awaited<ReturnType<typeof read>>} settings
  * @param {{ status: { sharedAddress: Address } }} cluster
  */
-export function show({ site, securitySettings, sections }, { status }) {
+export function show({ site, securitySettings, branding, sections }, { status }) {
   return [
     heading("Settings"),
     remark("These apply to the whole site. All machines follow them without a restart."),
     element("div", { class: "settings" },
       formCard("General", editSite(site)), formCard("Security", editSecurity(securitySettings)),
       formCard("Second factor", editSecondFactor(securitySettings)), addressCard(status.sharedAddress),
-      // Backups have their own page, which asks for the passphrase twice.
-      sections.filter((section) => section.id !== "backups").map(sectionCard))
+      formCard("Branding", editBranding(branding)),
+      sections.map((section) => section.id === "backups" ? backupsCard(section) : sectionCard(section)))
   ];
 }
 
@@ -39,6 +43,15 @@ export function show({ site, securitySettings, sections }, { status }) {
  */
 function formCard(title, change) {
   return card(title, actions(offer("Edit", change)), facts(summaryOf(change.fields)));
+}
+
+/**
+ * Backups have their own page, which asks for the passphrase twice.
+ * @param {import("./config-form.js").Section} section
+ */
+function backupsCard({ title, help }) {
+  return may("BackupService/SaveBackup")
+    && card(title, remark(help), element("a", { href: link({ view: "backups" }) }, "Open the Backups page"));
 }
 
 /** @param {Address} address */

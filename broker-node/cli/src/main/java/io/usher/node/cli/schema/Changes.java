@@ -1,5 +1,7 @@
-package io.usher.node.cli.settings;
+package io.usher.node.cli.schema;
 
+import io.usher.proto.v1.SharedAddressServiceGrpc;
+import io.usher.node.cli.output.table.RoleGrantTable;
 import com.google.common.base.CaseFormat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
@@ -30,12 +32,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Requests that change one object. All kinds of objects name the fields of theirs alike. */
-final class Changes {
-    static final FieldMask ALL = FieldMask.newBuilder().addPaths("*").build();
+public final class Changes {
+    public static final FieldMask ALL = FieldMask.newBuilder().addPaths("*").build();
 
     private static final List<Supplier<ServiceDescriptor>> SERVICES = List.of(
             SiteServiceGrpc::getServiceDescriptor,
             SiteConfigServiceGrpc::getServiceDescriptor,
+            SharedAddressServiceGrpc::getServiceDescriptor,
             FolderServiceGrpc::getServiceDescriptor,
             PoolServiceGrpc::getServiceDescriptor,
             ResourceServiceGrpc::getServiceDescriptor,
@@ -46,13 +49,20 @@ final class Changes {
 
     private Changes() {}
 
+    /** Returns the resource name of an object, or a stand-in for a grant. */
+    public static String nameOf(Message object) {
+        return object instanceof RoleGrant grant
+                ? "roles/" + RoleGrantTable.word(grant.getRole()) + " " + grant.getIdentity()
+                : (String) object.getField(object.getDescriptorForType().findFieldByName("name"));
+    }
+
     /** Whether the API can make the object; a host with an agent registers itself. */
-    static boolean canCreate(Message object) {
+    public static boolean canCreate(Message object) {
         return !(object instanceof Host host) || !host.getAgentlessAddress().isEmpty();
     }
 
     /** Adds an agentless host, which the API does only in a call of its own. */
-    static Message add(Host host) {
+    public static Message add(Host host) {
         return AddHostRequest.newBuilder()
                 .setHostId(Wording.id(host.getName()))
                 .setHost(host)
@@ -60,19 +70,19 @@ final class Changes {
     }
 
     /** Makes an object under the name that it has. */
-    static Change create(Message object) {
+    public static Change create(Message object) {
         if (object instanceof RoleGrant || object instanceof NotificationRule) {
             return update(object, ALL);
         }
         String noun = noun(object);
         Message.Builder request = request("create_" + noun);
-        set(request, noun + "_id", Wording.id(CurrentObjects.nameOf(object)));
+        set(request, noun + "_id", Wording.id(nameOf(object)));
         set(request, noun, object);
         return change("create_" + noun, request);
     }
 
     /** Changes some fields of an object. */
-    static Change update(Message object, FieldMask fields) {
+    public static Change update(Message object, FieldMask fields) {
         if (object instanceof RoleGrant grant) {
             return Change.newBuilder()
                     .setGrantRole(GrantRoleRequest.newBuilder()
@@ -94,7 +104,7 @@ final class Changes {
     }
 
     /** Removes an object. */
-    static Change delete(Message object) {
+    public static Change delete(Message object) {
         if (object instanceof RoleGrant grant) {
             return Change.newBuilder()
                     .setRevokeRole(RevokeRoleRequest.newBuilder()
@@ -109,17 +119,17 @@ final class Changes {
                     .build();
         }
         Message.Builder request = request("delete_" + noun(object));
-        set(request, "name", CurrentObjects.nameOf(object));
+        set(request, "name", nameOf(object));
         return change("delete_" + noun(object), request);
     }
 
     /** The request of a change. */
-    static Message request(Change change) {
+    public static Message request(Change change) {
         return (Message) change.getAllFields().values().iterator().next();
     }
 
     /** Makes the call of a request, and returns the response. */
-    static Message send(Message request, BrokerClient broker) {
+    public static Message send(Message request, BrokerClient broker) {
         return broker.call(method(request), request);
     }
 

@@ -1,0 +1,139 @@
+package io.usher.node.cli.siteconfig;
+
+import io.usher.node.cli.schema.SettingReader;
+import io.usher.node.config.option.RawValue;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.proto.v1.SharedAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import io.usher.proto.v1.SiteConfig;
+import io.usher.proto.v1.Site;
+import io.usher.proto.v1.ReadConsistency;
+import io.usher.node.cli.CommandFailedException;
+import java.util.LinkedHashMap;
+import io.usher.proto.v1.UserDomains;
+import java.util.Map;
+import java.time.Instant;
+import io.usher.node.wire.SettingKey;
+import java.util.EnumMap;
+import io.usher.node.cli.ExitCode;
+import io.usher.proto.v1.SiteConfigValue;
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.FieldMaskUtil;
+import java.util.function.Predicate;
+
+/**
+ * All site-wide values.
+ *
+ * @param keys those of the configuration and those of the objects
+ * @param objects the present value of each object that was asked for
+ */
+record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
+
+    /**
+     * The change of one object.
+     *
+     * @param after the new value of each key that changes
+     */
+    record Update(SiteObject object, Message changed, FieldMask mask, Map<String, List<String>> after) {}
+
+    /** @param isWanted any other object appears with its defaults, which spares its call */
+    static SiteValues read(
+            BrokerClient broker, SiteConfig config, ReadConsistency consistency, Predicate<SiteObject> isWanted) {
+        Map<SiteObject, Message> objects = new EnumMap<>(SiteObject.class);
+        SiteConfig.Builder all = config.toBuilder();
+        for (SiteObject object : SiteObject.values()) {
+            if (isWanted.test(object)) {
+                objects.put(object, object.read(broker, consistency));
+            }
+            all.addSections(object.section(objects.getOrDefault(object, object.empty())));
+        }
+        return new SiteValues(new ServedConfig(all.build()), objects);
+    }
+
+    /** Reads what a change with these arguments needs. */
+    static SiteValues forChange(BrokerClient broker, List<String> arguments) {
+        return read(
+                broker,
+                ServedConfig.read(broker).config(),
+                ReadConsistency.READ_CONSISTENCY_UNSPECIFIED,
+                object -> arguments.stream().anyMatch(object::isNamedBy));
+    }
+
+    /** Returns the updates of the objects whose values really change. */
+    List<Update> updates(List<SiteConfigValue> changes, Instant now) {
+        return objects.entrySet().stream()
+                .map(present ->
+                        update(present.getKey(), present.getValue(), changes, new SettingReader(now, doubt -> {})))
+                .filter(update -> !update.after().isEmpty())
+                .toList();
+    }
+
+    private static Update update(
+            SiteObject object, Message present, List<SiteConfigValue> changes, SettingReader reader) {
+        Message.Builder changed = present.toBuilder();
+        for (SettingKey key : object.keys()) {
+            List<SiteConfigValue> own = changes.stream()
+                    .filter(change -> change.getKey().equals(object.nameOf(key)))
+                    .toList();
+            if (own.size() > 1) {
+                throw refused(object.nameOf(key), "it is given twice", "remove one");
+            }
+            for (SiteConfigValue change : own) {
+                changed.clearField(key.field());
+                value(key, change, reader).ifPresent(value -> changed.setField(key.field(), value));
+            }
+        }
+        if (changed instanceof Site.Builder site
+                && site.getUserDomains() != UserDomains.USER_DOMAINS_KEEP
+                && site.getUserDomains() != ((Site) present).getUserDomains()) {
+            // Aliases exist only where domains are kept.
+            site.clearDomainAliases();
+        }
+        FieldMask.Builder mask = FieldMask.newBuilder();
+        Map<String, List<String>> after = new LinkedHashMap<>();
+        Message result = changed.build();
+        for (SettingKey key : object.keys()) {
+            if (!SettingReader.effectiveValue(result, key).equals(SettingReader.effectiveValue(present, key))) {
+                mask.addPaths(key.field().getName());
+                after.put(object.nameOf(key), SiteObject.texts(key, result));
+            }
+        }
+        Message sent = result instanceof SharedAddress address
+                ? address(address, changes, mask.getPathsList())
+                : FieldMaskUtil.trim(mask.build(), result).toBuilder()
+                        .mergeFrom(object.empty())
+                        .build();
+        return new Update(object, sent, mask.build(), after);
+    }
+
+    private static Optional<Object> value(SettingKey key, SiteConfigValue change, SettingReader reader) {
+        try {
+            return reader.read(key, String.join(",", change.getValuesList()))
+                    .map(value -> SettingReader.withImage(key, value, Path::of));
+        } catch (IllegalArgumentException e) {
+            throw refused(
+                    change.getKey(),
+                    String.valueOf(e.getMessage()),
+                    "see 'usher site config show " + change.getKey() + " -o wide'");
+        }
+    }
+
+    /** An address is replaced as a whole, and a new one does not inherit the router id and the mode of the old one. */
+    private static SharedAddress address(SharedAddress changed, List<SiteConfigValue> changes, List<String> fields) {
+        SharedAddress.Builder address = changed.toBuilder().clearHolders().clearStandbys();
+        if (fields.contains("virtual_ip") || fields.contains("load_balancer")) {
+            SiteObject.ADDRESS.keys().stream()
+                    .filter(key -> changes.stream()
+                            .noneMatch(change -> change.getKey().equals(SiteObject.ADDRESS.nameOf(key))))
+                    .forEach(key -> address.clearField(key.field()));
+        }
+        return address.build();
+    }
+
+    private static CommandFailedException refused(String key, String why, String toDo) {
+        return new CommandFailedException(ExitCode.USAGE, "cannot set " + key, RawValue.visible(why), toDo);
+    }
+}
