@@ -102,7 +102,7 @@ public final class PoolCommand extends CommandGroup {
         @Override
         protected Listing<?, ?, ?> listing() {
             return new Listing<>(
-                    PoolServiceGrpc.getListPoolsMethod(), ListPoolsResponse::getPoolsList, PoolTable.view());
+                    PoolServiceGrpc.getListPoolsMethod(), ListPoolsResponse::getPoolsList, PoolTable.list());
         }
     }
 

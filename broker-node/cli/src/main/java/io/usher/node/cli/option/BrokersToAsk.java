@@ -67,6 +67,11 @@ record BrokersToAsk(
                 Optional.empty());
     }
 
+    /** Whether nothing names a site, so that the command can only try a broker on this machine. */
+    boolean isFallback(List<Address> given) {
+        return given.isEmpty() && login.isEmpty() && servers.equals(List.of(ON_THIS_MACHINE));
+    }
+
     /** Refuses an expired login, of which TLS would only say that a certificate was refused. */
     void requireUnexpiredLogin() {
         if (expiry.isPresent()) {

@@ -1,5 +1,6 @@
 package io.usher.node.cli.option;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Version;
@@ -51,6 +52,8 @@ public abstract class ClientCommand implements Callable<Integer> {
             }
             brokers.login().ifPresent(login -> LoginBrokers.update(login, broker, now()));
             return end.code();
+        } catch (CallFailedException e) {
+            throw connection.explain(e, brokers);
         }
     }
 

@@ -1,6 +1,9 @@
 package io.usher.node.cli.option;
 
+import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandEnvironment;
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.client.CallSettings;
 import io.usher.node.config.Address;
@@ -70,6 +73,21 @@ public final class ConnectionOptions {
     /** Resolves the brokers and credentials to use. */
     BrokersToAsk brokers(CommandSpec spec) {
         return BrokersToAsk.find(environment(spec), servers, site, credentials());
+    }
+
+    /** Returns a failure that says where to run the command, if this one only shows that no broker runs here. */
+    RuntimeException explain(CallFailedException failure, BrokersToAsk brokers) {
+        boolean isAbsent = failure.details().failures().stream()
+                .allMatch(one -> one.message().contains("Connection refused"));
+        return isAbsent && brokers.isFallback(servers)
+                ? new CommandFailedException(
+                        ExitCode.UNAVAILABLE,
+                        "cannot reach a site",
+                        "you are not logged in, and no broker runs on this machine at "
+                                + brokers.servers().get(0),
+                        "run the command on a workstation after 'usher login' or as root on a broker, or specify brokers"
+                                + " with --server")
+                : failure;
     }
 
     /** Opens the API with these options. */

@@ -30,6 +30,15 @@ public record TableLayout<T>(Function<T, String> name, List<Column<T>> columns, 
                 details);
     }
 
+    /** The same with fewer columns in the wide table. */
+    public TableLayout<T> withWide(String... heads) {
+        return new TableLayout<>(
+                name,
+                columns.stream()
+                        .filter(column -> !column.wide() || List.of(heads).contains(column.head()))
+                        .toList());
+    }
+
     public List<Column<T>> columns(boolean wide) {
         return columns.stream().filter(column -> wide || !column.wide()).toList();
     }

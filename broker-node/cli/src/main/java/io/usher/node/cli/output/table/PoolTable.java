@@ -66,6 +66,11 @@ public final class PoolTable {
         return VIEW;
     }
 
+    /** For lists, whose lines have no room for all settings. */
+    public static TableLayout<Pool> list() {
+        return VIEW.withWide("ONE-PER-USER", "DEDICATED", "MAX-PER-HOST", "AUTO-POWER", "DISCONNECTED");
+    }
+
     /** For responses to changes, which carry no counts. */
     public static TableLayout<Pool> settings() {
         return VIEW.without("HOSTS", "SESSIONS", "SEATS", "SEAT-COST");
