@@ -11,6 +11,7 @@ import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.List;
@@ -97,6 +98,12 @@ public record ConfigKey<T>(
     /** The same key with another way to turn a typed value into the stored one. */
     public ConfigKey<T> normalizedBy(UnaryOperator<String> other) {
         return new ConfigKey<>(option, field, isSecret, boundKeys, other);
+    }
+
+    /** The option with which a machine's own configuration names a file with this value. */
+    public Option<Path> asFile(String example) {
+        return Option.optional(
+                name(), OptionTypes.FILE, example, option.purpose().toArray(String[]::new));
     }
 
     public String name() {

@@ -31,13 +31,7 @@ public final class DirectorySection implements ConfigSection {
             "CA certificates",
             "sign-in.directory.ca",
             "CA certificates for verifying the servers (PEM). Default: the JDK's trust store.");
-    public static final ConfigKey<String> BASE = ConfigKey.of(
-            "Base DN",
-            Option.optional(
-                    "sign-in.directory.base",
-                    OptionTypes.text("DN", "a distinguished name, such as dc=corp,dc=example", text -> isName(text)),
-                    "'dc=corp,dc=example'",
-                    "The entry below which users and their groups are searched."));
+    public static final ConfigKey<String> BASE = ConfigKey.of("Base DN", base(DirectorySection::isName));
     public static final ConfigKey<String> ACCOUNT = ConfigKey.of(
             "Service account",
             Option.optional(
@@ -46,17 +40,8 @@ public final class DirectorySection implements ConfigSection {
                     "'usher@corp.example'",
                     "Service account for user and group searches: a distinguished name or, in Active Directory,",
                     "NAME@DOMAIN. It needs only read access. Set either this or bind-as."));
-    public static final ConfigKey<String> BIND_AS = ConfigKey.of(
-                    "Bind as user",
-                    Option.optional(
-                            "sign-in.directory.bind-as",
-                            OptionTypes.text(
-                                    "TEMPLATE",
-                                    "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with {user}",
-                                    text -> isTemplate(text, DirectorySection::isName)),
-                            "'{user}@corp.example'",
-                            "Instead of a service account, users bind under this name and read their own groups."))
-            .advanced();
+    public static final ConfigKey<String> BIND_AS =
+            ConfigKey.of("Bind as user", bindAs(DirectorySection::isName)).advanced();
     public static final ConfigKey<String> ATTRIBUTE = ConfigKey.of(
                     "User name attribute",
                     Option.optional(
@@ -72,6 +57,28 @@ public final class DirectorySection implements ConfigSection {
     public static final ConfigKey<String> PASSWORD = ConfigKey.text(
                     "Password", "sign-in.directory.password", "Password of the service account.")
             .secret(SERVERS, CA);
+
+    /** Returns the base with a check of distinguished names. A gateway's file may have more spellings than the JDK. */
+    public static Option<String> base(Predicate<String> isName) {
+        return Option.optional(
+                "sign-in.directory.base",
+                OptionTypes.text("DN", "a distinguished name, such as dc=corp,dc=example", isName),
+                "'dc=corp,dc=example'",
+                "The entry below which users and their groups are searched. Required with servers.");
+    }
+
+    /** Returns the template for binding as the user, with such a check. */
+    public static Option<String> bindAs(Predicate<String> isName) {
+        return Option.optional(
+                "sign-in.directory.bind-as",
+                OptionTypes.text(
+                        "TEMPLATE",
+                        "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with {user}",
+                        text -> isTemplate(text, isName)),
+                "'{user}@corp.example'",
+                "Instead of a service account, users bind under this name and read their own groups. Also as a",
+                "distinguished name: 'uid={user},ou=people,dc=corp,dc=example'.");
+    }
 
     @Override
     public String id() {
@@ -125,7 +132,7 @@ public final class DirectorySection implements ConfigSection {
     }
 
     /** Whether a text gives a name to bind with for each user. */
-    public static boolean isTemplate(String text, Predicate<String> isDistinguishedName) {
+    private static boolean isTemplate(String text, Predicate<String> isDistinguishedName) {
         return text.matches("\\{user}@[\\w.-]+|[\\w.-]+\\\\\\{user}")
                 || (text.contains("{user}") && isDistinguishedName.test(text.replace("{user}", "user")));
     }

@@ -6,7 +6,6 @@ import io.usher.node.config.Address;
 import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.Option;
 import io.usher.node.config.option.OptionTypes;
-import io.usher.node.gateway.directory.DirectorySettings.DirectBind;
 import io.usher.node.gateway.directory.DirectorySyntax;
 import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.HostAccountsSection;
@@ -90,31 +89,15 @@ final class PortalOptions {
     static final Option<Boolean> HOST_ACCOUNTS = HostAccountsSection.ENABLED.option();
 
     static final Option<List<URI>> SERVERS = DirectorySection.SERVERS.option();
-    static final Option<Path> DIRECTORY_CA = Option.optional(
-            "sign-in.directory.ca",
-            OptionTypes.FILE,
-            "/etc/usher/directory-ca.crt",
-            "CA certificates for verifying the directory servers (PEM). Default: the JDK's trust store.");
-    static final Option<String> BASE = Option.optional(
-            "sign-in.directory.base",
-            OptionTypes.text("DN", "a distinguished name, such as dc=corp,dc=example", DirectorySyntax::isName),
-            "'dc=corp,dc=example'",
-            "Base DN for user and group searches. Required if sign-in.directory.servers is set.");
+    static final Option<Path> DIRECTORY_CA = DirectorySection.CA.asFile("/etc/usher/directory-ca.crt");
+    static final Option<String> BASE = DirectorySection.base(DirectorySyntax::isName);
     static final Option<String> SEARCH_ACCOUNT = DirectorySection.ACCOUNT.option();
     static final Option<Path> SEARCH_PASSWORD = Option.optional(
             "sign-in.directory.password-file",
             OptionTypes.FILE,
             "/etc/usher/directory.password",
             "File with the password of the search account. It is read at each sign-in.");
-    static final Option<String> BIND_AS = Option.optional(
-            "sign-in.directory.bind-as",
-            OptionTypes.text(
-                    "TEMPLATE",
-                    "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with " + DirectBind.USER,
-                    DirectorySyntax::isTemplate),
-            "'{user}@corp.example'",
-            "Bind name template for binding as the user instead of with a search account, such as",
-            "'uid={user},ou=people,dc=corp,dc=example'. Users must be able to read their own groups.");
+    static final Option<String> BIND_AS = DirectorySection.bindAs(DirectorySyntax::isName);
     static final Option<String> NAME_ATTRIBUTE = DirectorySection.ATTRIBUTE.option();
 
     static final Option<URI> ISSUER = OidcSection.ISSUER.option();

@@ -34,9 +34,4 @@ public final class DirectorySyntax {
     public static boolean isName(String text) {
         return !text.isBlank() && DN.isValidDN(text);
     }
-
-    /** Whether it gives a name to bind with for each person. */
-    public static boolean isTemplate(String text) {
-        return DirectorySection.isTemplate(text, DirectorySyntax::isName);
-    }
 }
