@@ -36,7 +36,7 @@ export async function openSettings(page, title) {
 // Runs the test of the open form, and returns what it shows.
 export async function runTest(page) {
   const test = dialog(page).getByRole("group", { name: "Test" });
-  await test.getByRole("button", { name: "Test" }).click();
+  await dialog(page).getByRole("button", { name: "Test", exact: true }).click();
   await test.getByText(/^(The test (passed|failed|could not run)|Nothing was tested)/).waitFor();
   return test.innerText();
 }

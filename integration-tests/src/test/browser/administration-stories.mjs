@@ -93,9 +93,13 @@ async function aWebhookIsSavedOnlyOnceItsTestPasses(page, site) {
   await shows(page, "The test failed, so nothing was saved.");
   await field(page, "Save although the test failed").waitFor();
   assert.deepEqual(await savedKeys(site, "webhook"), []);
+  await fill(page, { URL: `http://127.0.0.1:${server.address().port}/hook` });
+  await dialog(page).getByText("Dry run passed").waitFor({ state: "attached" });
+  assert.ok(await dialog(page).getByText("Dry run passed").isHidden(), "nothing is green beside a failed test");
   await fitsEverywhere(page, "failed-test");
   status = 204;
   assert.match(await runTest(page), /The test passed/);
+  assert.ok(await field(page, "Save although the test failed").isHidden());
   await confirm(page, "Save");
   assert.deepEqual(await savedKeys(site, "webhook"), ["webhook.url"]);
   await act(card(page, "Webhook notifications"), /^Remove/);
@@ -124,8 +128,11 @@ async function aDirectoryIsTestedAndKeepsItsSecret(page, site) {
   await site.call("GatewayService/RegisterGateway", { gateway: { name: "gateways/old", sections } });
   await page.reload();
   await card(page, "Directory").getByText("Gateway old ignores these settings").waitFor();
+  await card(page, "Host accounts").getByText("Off, because “Directory” is set up.").waitFor();
   await fitsEverywhere(page, "site-settings");
   await act(card(page, "Directory"), /^Edit/);
+  const { y, height } = await dialog(page).getByRole("button", { name: "Test", exact: true }).boundingBox();
+  assert.ok(y + height < page.viewportSize().height, "Test is in view without scrolling");
   await fill(page, { Servers: "dc1" });
   await shows(page, "Enter “Password” again, because “Servers” has changed.");
   await fill(page, { Password: PASSWORD });

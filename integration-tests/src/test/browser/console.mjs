@@ -88,7 +88,7 @@ async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await site.attempt("SessionService/AssignSession", { user: "zoe", resource: "resources/desktop", groups: ["hr"] });
   await search(page, "zoe");
   await page.getByText(/^No session: a filtering rule denies access to the user/).waitFor();
-  await page.getByText("denied: no rule of resource desktop allows it").waitFor();
+  await page.getByText("denied: no rule of resource desktop allows it; its rules ask for the group staff").waitFor();
 
   await visit(page, "Audit log");
   await row(page, "Created pool office").waitFor();

@@ -42,7 +42,7 @@ async function prepare(page) {
   await publishApplication(page, { id: "ledger", name: "Ledger", commandLine: "xterm", group: "accounting" });
   await visit(page, "Roles");
   await act(page, "Grant a role");
-  await fill(page, { Identity: "group:help-desk" });
+  await fill(page, { Name: "help-desk" });
   await confirm(page, "Grant");
 }
 

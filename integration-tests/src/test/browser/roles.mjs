@@ -50,7 +50,8 @@ await withHeadlessShell(async (browser) => {
   await alice.goto(`${address}#view=roles`);
   await alice.reload();
   await alice.getByRole("button", { name: "Grant a role" }).click();
-  await alice.getByRole("textbox", { name: "Identity" }).fill("cn:olga");
+  await alice.getByRole("combobox", { name: "Type" }).selectOption("Certificate");
+  await alice.getByRole("textbox", { name: "Name", exact: true }).fill("olga");
   await alice.getByRole("button", { name: "Grant", exact: true }).click();
   await alice.getByRole("button", { name: /^Revoke auditor from .certificate olga/ }).click();
   await alice.getByRole("button", { name: "Revoke", exact: true }).click();

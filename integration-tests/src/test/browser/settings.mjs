@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { ADMINISTRATION } from "./administration-stories.mjs";
 import { backupsAreScheduledAndTakenOnRequest } from "./backup-stories.mjs";
 import { newPage } from "./browser.mjs";
+import { GUIDANCE } from "./guidance-stories.mjs";
 import { withHeadlessShell } from "./headless-shell.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
@@ -242,7 +243,7 @@ await withHeadlessShell(async (browser) => {
     aPoolIsEditedWithoutOverwritingAColleague, aScheduleIsEditedToTakeAHostAtATime, aPoolGetsPowerSettings,
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
-    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...ADMINISTRATION, ...UPLOADS,
+    aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...GUIDANCE, ...ADMINISTRATION, ...UPLOADS,
     backupsAreScheduledAndTakenOnRequest
   ]) {
     await story(page, site).catch(async (failure) => {

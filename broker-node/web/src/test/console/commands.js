@@ -144,7 +144,7 @@ const FORMS = [
   }],
   [editPower({ ...poweredLab, ...scheduled, autoPower: true }), { scheduledMinimums: "", holidays: "" }],
   [trustHost("hosts/spare", {}, { certificateSha256: "ab".repeat(32), nla: true })],
-  [grantRole(), { identity: "group:help desk" }],
+  [grantRole(), { name: "help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],
   [unlock("-alice")],
   [signOut("-alice")],

@@ -80,6 +80,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             SecondFactorServiceGrpc.getListSecondFactorsMethod(),
                             SecondFactorServiceGrpc.getResetSecondFactorsMethod(),
                             UserServiceGrpc.getListUsersMethod(),
+                            UserServiceGrpc.getGetKnownGroupsMethod(),
                             SharedAddressServiceGrpc.getSetSharedAddressMethod(),
                             SharedAddressServiceGrpc.getRemoveSharedAddressMethod(),
                             SignInAttemptServiceGrpc.getUnlockSignInMethod(),

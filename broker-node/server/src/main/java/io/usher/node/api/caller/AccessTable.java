@@ -267,6 +267,7 @@ public final class AccessTable {
         rows(ReportServiceGrpc.SERVICE_NAME, REPORTERS, "ListAccessEvents");
         rows(ReportServiceGrpc.SERVICE_NAME, withReporters(OPERATORS), "ListSignInProblems");
         rows(UserServiceGrpc.SERVICE_NAME, READERS, "ListUsers");
+        rows(UserServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "GetKnownGroups");
         // With names only for reporters.
         rows(ReportServiceGrpc.SERVICE_NAME, withReporters(READERS), "ListAccessTotals");
     }

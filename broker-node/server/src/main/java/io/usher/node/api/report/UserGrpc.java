@@ -6,6 +6,7 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.factor.Factor;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.UserFactors;
+import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInMethod;
@@ -19,6 +20,9 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.replication.Freshness;
+import io.usher.proto.v1.GetKnownGroupsRequest;
+import io.usher.proto.v1.GetKnownGroupsResponse;
 import io.usher.proto.v1.KnownUser;
 import io.usher.proto.v1.ListUsersRequest;
 import io.usher.proto.v1.ListUsersResponse;
@@ -31,6 +35,8 @@ import java.util.stream.Stream;
 
 /** Serves the gRPC service for users. The list is merged from the tables that name users. */
 public final class UserGrpc extends UserServiceGrpc.UserServiceImplBase {
+    private static final int MAX_GROUPS = 10_000;
+
     private final Calls calls;
 
     public UserGrpc(Calls calls) {
@@ -59,6 +65,30 @@ public final class UserGrpc extends UserServiceGrpc.UserServiceImplBase {
                             .setNextPageToken(found.value().nextToken(page))
                             .build());
         });
+    }
+
+    @Override
+    public void getKnownGroups(GetKnownGroupsRequest request, StreamObserver<GetKnownGroupsResponse> observer) {
+        calls.answer(
+                observer,
+                call -> call.read(Freshness.STALE, UserGrpc::groups)
+                        .thenApply(found -> GetKnownGroupsResponse.newBuilder()
+                                .setHeader(call.header(found))
+                                .addAllGroups(found.value().stream()
+                                        .limit(MAX_GROUPS)
+                                        .sorted()
+                                        .toList())
+                                .setTruncated(found.value().size() > MAX_GROUPS)
+                                .build()));
+    }
+
+    private static List<String> groups(BrokerView view) {
+        return view.security().knownGroups().all().stream()
+                .flatMap(known -> known.groups().stream())
+                .map(GroupName::value)
+                .distinct()
+                .limit(MAX_GROUPS + 1L)
+                .toList();
     }
 
     /** One pass that keeps no more than a page, since no command is applied meanwhile. */

@@ -2,6 +2,7 @@
 import { declared } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { isSame, partOf } from "./form.js";
+import { offerGroups, unknownGroups } from "./groups.js";
 import { choice, linesOf } from "./kinds.js";
 import { option } from "./shell.js";
 import { plain } from "./words.js";
@@ -81,6 +82,17 @@ export function access(filter) {
       return isSame(wanted, groups) ? [] : rules.edits(onlyFor(wanted));
     }
   };
+}
+
+/** @param {HTMLFormElement} form has the fields of access() */
+export function attachAccess(form) {
+  offerGroups(form, "groups");
+}
+
+/** @param {Filter} filter */
+export function accessWarnings({ filterRules }) {
+  return unknownGroups(filterRules.flatMap(({ criteria }) => criteria).filter(({ kind }) => kind === "KIND_GROUP")
+    .flatMap(({ objects }) => objects));
 }
 
 /**

@@ -73,6 +73,20 @@ export function described(entry) {
 }
 
 /**
+ * Why a change of settings has no Undo; empty for other commands, of which nobody expects one.
+ * @param {Entry} entry
+ */
+export function whyNoUndo({ command, changes }) {
+  if (changes.length > 0 && /^(Update|Delete)(Resource|Folder|Pool|Site)$/.test(command)) {
+    return "No undo: the earlier settings were too large to keep, as with an uploaded icon or many rules.";
+  }
+  if (/^(Update|Delete)Schedule$/.test(command)) {
+    return "No undo: the schedule had begun, or was too large to keep.";
+  }
+  return /^Update(SiteConfig|SecuritySettings|Branding)$/.test(command) ? "No undo: set the old value again." : "";
+}
+
+/**
  * Whether the fields add to the sentence. Those of an object that came or went would fill the page.
  * @param {Entry} entry
  */

@@ -1,6 +1,6 @@
 // What people changed, the newest first, and the way back.
 import { ask } from "./api.js";
-import { described, isAboutFields, thing } from "./audit-words.js";
+import { described, isAboutFields, thing, whyNoUndo } from "./audit-words.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
 import { withLockoutGuard } from "./lockout.js";
@@ -13,7 +13,8 @@ const PAGE = 50;
 const FEW_FIELDS = 4;
 
 const COLUMNS = [
-  { head: "Change", cell: (entry) => bdi(described(entry)) },
+  { head: "Change", cell: (entry) =>
+    [bdi(described(entry)), !entry.revertible && whyNoUndo(entry) && element("small", null, whyNoUndo(entry))] },
   { head: "Time", kind: "time", cell: ({ auditTime }) => clock(auditTime) },
   { head: "Changed by", kind: "who", cell: who },
   { head: "Details", cell: details }

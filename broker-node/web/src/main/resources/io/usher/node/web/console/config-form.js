@@ -129,7 +129,7 @@ function guarded(section) {
 /**
  * A refusal with the labels of the form in place of keys.
  * @param {Section} section
- * @param {Failure} failure
+ * @param {Pick<Failure, "violations" | "message">} failure
  */
 function labelled(section, { violations, message }) {
   const faults = violations.map(({ field, description }) =>

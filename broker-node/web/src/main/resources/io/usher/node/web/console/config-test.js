@@ -1,5 +1,6 @@
 // The part of a dialog that tests a section of the site's configuration, with the values that are not saved yet.
 import { Failure, ask } from "./api.js";
+import { controlIn } from "./controls.js";
 import { Objection } from "./dialog.js";
 import { bdi, element, remark, renew, state } from "./dom.js";
 import { id, sentence } from "./words.js";
@@ -12,14 +13,14 @@ import { id, sentence } from "./words.js";
 const TIMEOUT = 45_000;
 
 export class SectionTest {
-  /** Whether a test has failed in this dialog. */
+  /** Whether the latest test has failed. */
   hasFailed = false;
   /** Whether the latest test had no machine to run on. */
   foundNoMachine = false;
   /** Rises with each edit and each test, so that a late result is not taken for that of the present values. */
   #generation = 0;
   #passedGeneration = -1;
-  /** @type {{ user: HTMLInputElement, output: HTMLElement, read: () => Values } | undefined} */
+  /** @type {{ form: HTMLFormElement, user: HTMLInputElement, output: HTMLElement, read: () => Values } | undefined} */
   #view;
   #section;
   #changes;
@@ -28,7 +29,7 @@ export class SectionTest {
   /**
    * @param {{ id: string, testable: boolean, testsUser: boolean }} section
    * @param {(values: Values) => Promise<object[]>} changes
-   * @param {(failure: Failure) => string} explain
+   * @param {(failure: Pick<Failure, "violations" | "message">) => string} explain puts labels in place of keys
    */
   constructor(section, changes, explain) {
     this.#section = section;
@@ -47,7 +48,7 @@ export class SectionTest {
     const user = element("input", { id: "test-user", maxlength: 256, autocomplete: "off", autocapitalize: "none" });
     const output = element("div", { "aria-live": "polite" });
     const button = element("button", { type: "button", onclick: () => this.#run() }, "Test");
-    this.#view = { user, output, read };
+    this.#view = { form, user, output, read };
     this.hasFailed = false;
     this.#generation++;
     user.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
@@ -65,10 +66,10 @@ export class SectionTest {
     });
     const input = this.#section.testsUser
       ? element("div", { class: "field" }, element("label", { for: user.id }, "User to look up (optional)"), user)
-      : remark("Try these settings without saving them.");
+      : remark("“Test” tries these settings without saving them.");
     form.querySelector("fieldset")?.append(
-      element("div", { class: "field test", role: "group", "aria-label": "Test" },
-        element("div", null, input, button), output));
+      element("div", { class: "field test", role: "group", "aria-label": "Test" }, input, output));
+    form.querySelector(".foot .actions")?.prepend(button);
   }
 
   /** Runs the test unless the present values have passed it, and objects if it fails. */
@@ -82,14 +83,16 @@ export class SectionTest {
     if (!this.#view) {
       return true;
     }
-    const { user, output, read } = this.#view;
+    const { form, user, output, read } = this.#view;
     const generation = ++this.#generation;
     output.ariaBusy = "true";
     renew(output, element("p", null, state("notice", "Testing…")));
     output.scrollIntoView({ block: "nearest" });
     const { failed, contents } = await this.#outcome(read(), user.value.trim());
     if (generation === this.#generation) {
-      this.hasFailed ||= failed;
+      this.hasFailed = failed;
+      form.classList.toggle("test-failed", failed);
+      controlIn(form, "skipTest").checked &&= failed;
       this.#passedGeneration = failed ? -1 : generation;
       output.ariaBusy = null;
       renew(output, contents);
@@ -108,10 +111,11 @@ export class SectionTest {
       const request = { section: this.#section.id, changes: await this.#changes(values), user };
       const { failed, results } = await ask("SiteConfigService/TestSiteConfig", request, TIMEOUT);
       this.foundNoMachine = results.length === 0;
+      const reword = (/** @type {string} */ message) => this.#explain({ violations: [], message });
       const verdict = this.foundNoMachine
         ? state("warning", "Nothing was tested: no running machine uses these settings.")
         : state(failed ? "bad" : "good", failed ? "The test failed." : "The test passed.");
-      return { failed, contents: [element("p", null, verdict), report(results)] };
+      return { failed, contents: [element("p", null, verdict), report(results, reword)] };
     } catch (error) {
       if (!(error instanceof Failure || error instanceof Objection)) {
         throw error;
@@ -125,14 +129,15 @@ export class SectionTest {
 /**
  * Machines with the same result share one list of steps.
  * @param {Result[]} results
+ * @param {(text: string) => string} reword
  */
-function report(results) {
+function report(results, reword) {
   const keyOf = (/** @type {Result} */ result) => JSON.stringify({ ...result, machine: "" });
   return [...new Map(results.map((result) => [keyOf(result), result]))].map(([key, { steps, user, groups }]) => [
     element("h3", null, "On ", results.filter((one) => keyOf(one) === key).map((one) => id(one.machine)).join(", ")),
     element("ul", { class: "findings" }, steps.map(({ title, failed, warning, detail }) => element("li", null,
       state(failed ? "bad" : warning ? "warning" : "good", [bdi(title), failed && ": failed"]),
-      detail && element("small", null, bdi(detail))))),
+      detail && element("small", null, bdi(reword(detail)))))),
     user && element("p", null, "Groups of ", bdi(user), ": ", bdi(groups.join(", ") || "none"))
   ]);
 }

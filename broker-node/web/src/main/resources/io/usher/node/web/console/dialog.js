@@ -9,6 +9,7 @@ import { Failure, call } from "./api.js";
 import { may } from "./caller.js";
 import { checked, explanation, isFinal } from "./change.js";
 import { controls, lack, valuesOf } from "./controls.js";
+import { guardEdits } from "./discard.js";
 import { actions, element, remark, renew, state } from "./dom.js";
 import { withMenu } from "./menu.js";
 import { commandLine, optional } from "./shell.js";
@@ -96,6 +97,9 @@ class ChangeDialog {
     this.change.attach?.(this.form);
     this.dialog.showModal();
     this.#edited(0);
+    const entered = () => JSON.stringify(valuesOf(this.form, this.fields));
+    const untouched = entered();
+    guardEdits(this.dialog, () => this.form.isConnected && !this.#isSending && entered() !== untouched);
     (this.inputs.querySelector("input:enabled, select:enabled, textarea:enabled") ?? this.cancel).focus();
   }
 

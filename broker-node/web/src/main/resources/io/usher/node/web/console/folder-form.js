@@ -1,5 +1,5 @@
 // Changes of the folders in which resources are published. See dialog.js and form.js.
-import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
+import { AVAILABILITY, EVERYONE, access, accessConsequences, accessWarnings, attachAccess } from "./access-form.js";
 import { declared } from "./declared.js";
 import { idField } from "./fields.js";
 import { jsonOf, optionsOf, partOf, update } from "./form.js";
@@ -10,13 +10,17 @@ import { id } from "./words.js";
 /** @typedef {import("./access-form.js").Filter & { name: string, displayName: string, parent: string }} Folder */
 
 const NEW = { ...EVERYONE, name: "", displayName: "", parent: "" };
-const ABOUT = "A folder groups tiles in the portal. Its state and access rules apply to everything in it.";
+const COMMON = {
+  about: "A folder groups tiles in the portal. Its state and access rules apply to everything in it.",
+  attach: attachAccess,
+  warnings: (/** @type {Values} */ values, /** @type {{ folder: Folder }} */ answer) => accessWarnings(answer.folder)
+};
 
 /** @param {Folder[]} folders */
 export function newFolder(folders) {
   const { fields, edits } = partOf(NEW, settings(NEW, folders));
   return {
-    title: "New folder", verb: "Create", method: "FolderService/CreateFolder", done: "Folder created.", about: ABOUT,
+    title: "New folder", verb: "Create", method: "FolderService/CreateFolder", done: "Folder created.", ...COMMON,
     fields: [idField("finance"), ...fields],
     request: async (/** @type {Values} */ values) => ({ folderId: values.id, folder: await jsonOf(edits(values)) }),
     command: (/** @type {Values} */ values) => ["folder", "create", values.id, ...optionsOf(edits(values))],
@@ -30,7 +34,7 @@ export function newFolder(folders) {
  */
 export function editFolder(folder, folders) {
   return {
-    title: `Edit folder ${id(folder.name)}`, method: "FolderService/UpdateFolder", about: ABOUT,
+    title: `Edit folder ${id(folder.name)}`, method: "FolderService/UpdateFolder", ...COMMON,
     ...update("folder", folder, ["folder", "update", id(folder.name)], [...AVAILABILITY, ...settings(folder, folders)]),
     verdict: (/** @type {{ folder: Folder }} */ answer) => accessConsequences(folder, answer.folder)
   };

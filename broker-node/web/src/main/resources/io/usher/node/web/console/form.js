@@ -103,6 +103,6 @@ export function summaryOf(fields) {
   return fields.filter(({ when, group }) => !group && (!when || when(values))).map((field) => {
     const { label, value, choices, placeholder } = field;
     const text = typeof value === "boolean" ? (value ? "Yes" : "No") : choices?.find(([one]) => one === value)?.[1];
-    return [label, text ?? (value.replaceAll("\n", ", ") || placeholder || "–")];
+    return [label, text ?? (value.replace(/(?<![.!?:\n])\n/g, ", ") || placeholder || "–")];
   });
 }

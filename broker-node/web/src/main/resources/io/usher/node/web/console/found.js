@@ -14,7 +14,7 @@ import { queueCard } from "./queue.js";
 import { factorCard } from "./second-factor.js";
 import { sessionTable } from "./session-rows.js";
 import { isOnRecord, readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
-import { readSimilar, similarCard } from "./similar.js";
+import { readSimilar, similarCard, unlessMistyped } from "./similar.js";
 import { clock, id, word } from "./words.js";
 
 const LATEST_ACTIONS = 5;
@@ -49,17 +49,19 @@ export function show(found, { pools }, choice) {
     !host && element("p", null, signInProblem(found.attempts), summary(found)),
     found.failedHosts.map(powerFailure),
     found.similar && similarCard(found.similar),
-    (sessions.length > 0 || choice.page) && card("Sessions",
-      host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
-      sessionTable(sessions, host ? "Host" : found.isUser && "User")),
-    found.attempts && [signInCard(found.attempts, found.sought), shadowCard(found.attempts)],
-    found.attempts && factorCard(found.attempts.factors, found.sought),
-    failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
-    found.waiting.length > 0 && queueCard(found.waiting),
-    actions.length > 0 && card("Recent actions", table("Recent actions", ACTIONS, actions, ({ name }) => name)),
-    decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
-      explained(decision), found.decisions.length > 1 && earlier(found)),
-    found.prospects && prospectCards(found.prospects, found.sought)
+    unlessMistyped(found, [
+      (sessions.length > 0 || choice.page) && card("Sessions",
+        host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
+        sessionTable(sessions, host ? "Host" : found.isUser && "User")),
+      found.attempts && [signInCard(found.attempts, found.sought), shadowCard(found.attempts)],
+      found.attempts && factorCard(found.attempts.factors, found.sought),
+      failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
+      found.waiting.length > 0 && queueCard(found.waiting),
+      actions.length > 0 && card("Recent actions", table("Recent actions", ACTIONS, actions, ({ name }) => name)),
+      decision && card(decision.chosenHost ? `Why ${id(decision.chosenHost)}?` : "Why no session?",
+        explained(decision), found.decisions.length > 1 && earlier(found)),
+      found.prospects && prospectCards(found.prospects, found.sought)
+    ])
   ];
 }
 

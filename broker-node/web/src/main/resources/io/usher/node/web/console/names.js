@@ -15,7 +15,8 @@ const KINDS = new Map([
 /** Fields whose label in the forms is not their name spelled out. */
 const FIELDS = new Map([
   ["color", "Colour"], ["method", "Load balancing"], ["maxSessionsPerHost", "Seats per host"],
-  ["maxSessions", "Seats"], ["logonControl", "Logons"], ["defaultEffect", "Default access"]
+  ["maxSessions", "Seats"], ["logonControl", "Logons"], ["defaultEffect", "Default access"], ["filter", "Access"],
+  ["otherwise", "If no rule matches"]
 ]);
 
 /**
@@ -64,8 +65,27 @@ export function valueName(path, value) {
   if (/(timeout|lifetime|lease|after|delay|hold|unused)$/i.test(path) && /^\d+ms$/.test(value)) {
     return durationText(Number.parseInt(value, 10) / 1000);
   }
-  const isConstant = /(^|\.)(logonControl|method|state|kind|power|measure|secondFactor|\w*[eE]ffect)$/.test(path);
+  if (/[^s]s$/.test(path) && /^\[.*(]|\.\.\.)$/s.test(value)) {
+    return listText(value.replace(/^\[|]$/g, "")) || "none";
+  }
+  const isConstant = /(^|\.)(logonControl|method|state|kind|power|measure|secondFactor|otherwise|\w*[eE]ffect)$/
+    .test(path);
   return isConstant && /^[A-Z_]+$/.test(value) ? value.toLowerCase().replaceAll("_", " ") : value;
+}
+
+/**
+ * Writes the items of a list as the forms take them. The brokers cut a long one off, so it cannot be parsed as a whole.
+ * @param {string} items
+ */
+function listText(items) {
+  const word = (/** @type {string} */ constant) => constant.toLowerCase().replaceAll("_", "-");
+  if (items.startsWith("{id=")) {
+    return items.replace(/(?:, )?{kind=(\w+) negated=(\w+) objects=\[(.*?)(?:]}|$)/g, (all, kind, negated, objects) =>
+      `; ${negated === "true" ? "not " : ""}${word(kind)}=${objects.replaceAll(", ", "|")}`)
+      .replace(/{id=(\S+) effect=(\w+) criteria=\[/g, (all, id, effect) => `${id}: ${word(effect)}`)
+      .replaceAll("]}", "").replace(/(, )?{(id|kind)=.*$/, " …");
+  }
+  return /^[A-Z_, ]+$/.test(items) ? word(items) : items.replace(/{\w+=([^\s{}]*) \w+=([^\s{}]*)}/g, "$1=$2");
 }
 
 /** @param {string} field */

@@ -4,6 +4,7 @@ import { ask } from "./api.js";
 import { thing } from "./audit-words.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, remark, state, table } from "./dom.js";
+import { groupHint, readWantedGroups } from "./wanted-groups.js";
 import { id, word } from "./words.js";
 
 const MOST = 200;
@@ -25,14 +26,14 @@ export async function readProspects({ sought, decisions, sessions }, trial, befo
     // A forecast copies the whole state, so it is made once.
     before?.forecast ?? (trial && ask("WhatIfService/Forecast", { logon }))
   ]);
-  return { listed, forecast, groups };
+  return { listed, forecast, groups, wanted: before?.wanted ?? await readWantedGroups(listed.resources) };
 }
 
-export function prospectCards({ listed, forecast, groups }, user) {
+export function prospectCards({ listed, forecast, groups, wanted }, user) {
   const known = listed.knownGroups ?? [];
   const columns = [
     { head: "Resource", cell: ({ displayName, resource }) => bdi(displayName || id(resource)) },
-    { head: "Access", cell: (resource) => access(resource, groups.length + known.length > 0) },
+    { head: "Access", cell: (resource) => access(resource, groups.length + known.length > 0, wanted) },
     {
       head: "Test", kind: "buttons",
       cell: ({ resource }) => element("a", {
@@ -52,16 +53,18 @@ export function prospectCards({ listed, forecast, groups }, user) {
     listed.nextPageToken && remark(`Showing the first ${MOST}.`));
 }
 
-function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups) {
+function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups, wanted) {
   if (visibility === "VISIBILITY_ACCESS_DENIED") {
     const { ruleId } = filters.at(-1);
     const owner = thing(filters.at(-1).owner);
+    const hint = groupHint(wanted, filters.at(-1).owner);
     if (!hasGroups) {
       return state("warning", ruleId
         ? `rule ${ruleId} of ${owner} denies it, unless groups change that`
-        : `no rule of ${owner} allows it, unless by a group`);
+        : [`no rule of ${owner} allows it, unless by a group`, hint]);
     }
-    return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}` : `denied: no rule of ${owner} allows it`);
+    return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}`
+      : [`denied: no rule of ${owner} allows it`, hint]);
   }
   if (condition === "STATE_ENABLED") {
     return state("good", "allowed");

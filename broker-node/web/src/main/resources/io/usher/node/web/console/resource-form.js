@@ -1,5 +1,5 @@
 // Changes of published desktops and applications. See dialog.js and form.js.
-import { AVAILABILITY, EVERYONE, access, accessConsequences } from "./access-form.js";
+import { AVAILABILITY, EVERYONE, access, accessConsequences, accessWarnings, attachAccess } from "./access-form.js";
 import { controlIn, valuesOf } from "./controls.js";
 import { declared, others } from "./declared.js";
 import { idField } from "./fields.js";
@@ -50,6 +50,7 @@ export function publish(site) {
     done: "Published.", fields,
     attach: (/** @type {HTMLFormElement} */ form) => {
       picker = new ApplicationPicker(form);
+      attachAccess(form);
       form.addEventListener("input", () => {
         controlIn(form, "displayName").placeholder = defaultName(valuesOf(form, fields));
       });
@@ -65,8 +66,8 @@ export function publish(site) {
       ...optionsOf(edits({ ...NEW, ...valuesFrom(picker.chosen) }, values))
     ],
     verdict: (/** @type {{ resource: Resource }} */ answer) => consequences(NEW, answer.resource),
-    warnings: (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
-      hostWarnings(answer.resource, picker.chosen)
+    warnings: async (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
+      [...await accessWarnings(answer.resource), ...await hostWarnings(answer.resource, picker.chosen)]
   };
 }
 
@@ -77,11 +78,11 @@ export function publish(site) {
 export function edit(resource, site) {
   const words = ["resource", "update", id(resource.name)];
   return {
-    title: `Edit ${id(resource.name)}`, method: "ResourceService/UpdateResource",
+    title: `Edit ${id(resource.name)}`, method: "ResourceService/UpdateResource", attach: attachAccess,
     ...update("resource", resource, words, [...AVAILABILITY, ...settings(resource, site)]),
     verdict: (/** @type {{ resource: Resource }} */ answer) => consequences(resource, answer.resource),
-    warnings: (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
-      hostWarnings(answer.resource)
+    warnings: async (/** @type {Values} */ values, /** @type {{ resource: Resource }} */ answer) =>
+      [...await accessWarnings(answer.resource), ...await hostWarnings(answer.resource)]
   };
 }
 

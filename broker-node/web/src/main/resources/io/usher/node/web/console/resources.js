@@ -24,7 +24,7 @@ export async function read(choice, site, before) {
 }
 
 // A page ends early when its icons are large.
-async function readAll() {
+export async function readAll() {
   const resources = [];
   let pages = 0;
   let pageToken = "";

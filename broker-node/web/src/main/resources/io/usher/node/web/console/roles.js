@@ -1,13 +1,16 @@
 // Who has which role.
 import { link } from "./address.js";
 import { ask } from "./api.js";
+import { controlIn } from "./controls.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, card, element, heading, remark, table } from "./dom.js";
+import { offerGroups, unknownGroups } from "./groups.js";
 import { withLockoutGuard } from "./lockout.js";
 import { identityKind, identityName, identityPhrase } from "./names.js";
 import { isolated, plain } from "./words.js";
 
 /** @typedef {{ identity: string, role: string }} Grant */
+/** @typedef {import("./controls.js").Values} Values */
 
 /** @type {Record<string, string>} What each role is for. */
 const PURPOSES = {
@@ -57,15 +60,23 @@ export function show({ grants, nextPageToken }) {
 }
 
 export function grantRole() {
+  const kinds = [["group", "Group"], ["user", "User"], ["cn", "Certificate"]];
+  // Rarer kinds, such as ou:, are typed before the name.
+  const identity = (/** @type {Values} */ { kind, name }) => /^[a-z]+:/.test(name) ? name : `${kind}:${name}`;
   return {
     title: "Grant a role", verb: "Grant", method: "RoleService/GrantRole",
-    about: "The identity is user:NAME or group:NAME for people who sign in, and cn:NAME for a certificate.",
+    about: "Groups and users are those who sign in at the portal. A login with 'usher login' has a certificate.",
     fields: [
-      { name: "identity", label: "Identity", longest: 256 },
+      { name: "kind", label: "Type", kind: "choice", choices: kinds },
+      { name: "name", label: "Name", longest: 256 },
       { name: "role", label: "Role", kind: "choice", choices: ROLES, value: "ROLE_OPERATOR" }
     ],
-    request: (/** @type {Grant} */ { identity, role }) => ({ identity, role }),
-    command: (/** @type {Grant} */ { identity, role }) => ["role", "grant", plain(role, "ROLE_"), identity]
+    attach: (/** @type {HTMLFormElement} */ form) =>
+      offerGroups(form, "name", () => controlIn(form, "kind").value === "group"),
+    request: (/** @type {Values} */ values) => ({ identity: identity(values), role: values.role }),
+    command: (/** @type {Values} */ values) => ["role", "grant", plain(values.role, "ROLE_"), identity(values)],
+    warnings: (/** @type {Values} */ values) =>
+      identity(values).startsWith("group:") ? unknownGroups([identityName(identity(values))]) : []
   };
 }
 

@@ -73,8 +73,19 @@ function sectionCard(section) {
     section.settings.map(({ label, error }) => error && note("bad", sentence(`${label}: ${error}`))),
     isSet
       ? facts(section.settings.filter((one) => one.isSet).map((one) => [one.label, valueText(one)]))
-      : remark(section.help),
+      : remark(section.id === "sign-in.host-accounts" ? hostAccountsByDefault(section) : section.help),
     section.id === "portal" && actions(offer("Upload certificate", uploadCertificate())));
+}
+
+/** @param {import("./config-form.js").Section} section */
+function hostAccountsByDefault({ help, catalog = [] }) {
+  const others = catalog.filter(({ id }) => id === "sign-in.directory" || id === "sign-in.oidc");
+  const replacement = others.find(isConfigured);
+  if (replacement) {
+    return `Off, because “${replacement.title}” is set up. Users cannot sign in with their accounts on Linux hosts.`;
+  }
+  return others.some(({ machines }) => machines.length > 0)
+    ? "On, except at gateways whose own file has a directory or an identity provider." : `On. ${help}`;
 }
 
 /** @param {import("./config-form.js").Setting} setting */

@@ -55,6 +55,6 @@ function alarm(headline, contents) {
     element("p", { role: "alert" }, element("strong", null, state("bad", headline))), contents);
 }
 
-function trouble({ level, text, pool }) {
-  return element("li", null, state(level, pool ? element("a", { href: link({ pool }) }, text) : text));
+function trouble({ level, text, pool, view }) {
+  return element("li", null, state(level, pool || view ? element("a", { href: link({ pool, view }) }, text) : text));
 }
