@@ -221,6 +221,7 @@ class CompletenessTest {
             "RegisterGateway",
             "SyncGatewayConfig",
             "ReportLogon",
+            "GetKnownGroups",
             "ReportHostIdentity",
             "GetSignIn",
             "DeleteSignIn",

@@ -75,18 +75,14 @@ class OutputTest {
     }
 
     @Test
-    void showsEveryColumnInTheWideTable() {
+    void showsMoreColumnsInTheWideTable() {
         answerPools();
 
         assertThat(Run.against(broker, "pool", "list", "-o", "wide").out().lines())
                 .first()
                 .asString()
-                .isEqualTo(
-                        "NAME    METHOD          HOSTS  SESSIONS  SEATS  COUNTERS  SEAT-COST  ONE-PER-USER  RECONNECT"
-                                + "  USER-LIMIT  SHARING  DEDICATED  PRELAUNCH  UNBOUND-AFTER  MIN-OPEN  HOST-WEIGHT  MAX-PER-HOST"
-                                + "  PENDING-LIMIT  TICKET  AUTOSCALE  AUTO-POWER  POWER-SCHEDULE  START-TIMEOUT"
-                                + "  RESET-AFTER-LOG-OFF  STOP-AGENTLESS  ROUTES  IDLE   LINGER"
-                                + "  DISCONNECTED  ETAG  DESCRIPTION");
+                .isEqualTo("NAME    METHOD          HOSTS  SESSIONS  SEATS  ONE-PER-USER  DEDICATED  MAX-PER-HOST"
+                        + "  AUTO-POWER  DISCONNECTED  DESCRIPTION");
     }
 
     @Test

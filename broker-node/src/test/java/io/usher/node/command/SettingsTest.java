@@ -17,6 +17,7 @@ import io.usher.proto.v1.Folder;
 import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.proto.v1.GetSiteResponse;
 import io.usher.proto.v1.ListFoldersResponse;
+import io.usher.proto.v1.ListNotificationRulesResponse;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.ListResourcesResponse;
 import io.usher.proto.v1.ListRoleGrantsResponse;
@@ -348,6 +349,7 @@ class SettingsTest {
         broker.answer("ListResources", ListResourcesResponse.getDefaultInstance());
         broker.answer("ListSchedules", ListSchedulesResponse.getDefaultInstance());
         broker.answer("ListRoleGrants", ListRoleGrantsResponse.getDefaultInstance());
+        broker.answer("ListNotificationRules", ListNotificationRulesResponse.getDefaultInstance());
     }
 
     private static GetSiteResponse site(String id, String displayName, int limit) {

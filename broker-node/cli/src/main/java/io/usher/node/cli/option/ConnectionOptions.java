@@ -85,8 +85,8 @@ public final class ConnectionOptions {
                         "cannot reach a site",
                         "you are not logged in, and no broker runs on this machine at "
                                 + brokers.servers().get(0),
-                        "run the command on a workstation after 'usher login' or as root on a broker, or specify brokers"
-                                + " with --server")
+                        "run the command on a workstation after 'usher login' or as root on a broker, or specify"
+                                + " brokers with --server")
                 : failure;
     }
 

@@ -66,9 +66,10 @@ record ItemSyntax(String valueName, String help, boolean hasCommas, Function<Str
             FilterRule.getDescriptor(),
                     new ItemSyntax(
                             "RULE",
-                            "A rule looks like 'staff: allow; group=staff|auditors; not client-os=windows*'. Kinds: user,"
-                                    + " group, client-name, client-os, client-address, gateway, time. Criteria are"
-                                    + " joined by AND, objects by OR. A time looks like 'mon-fri 08:00-18:00 +01:00'.",
+                            "A rule looks like 'staff: allow; group=staff|auditors; not client-os=windows*'. Kinds:"
+                                    + " user, group, client-name, client-os, client-address, gateway, time. Criteria"
+                                    + " are joined by AND, objects by OR. A time looks like"
+                                    + " 'mon-fri 08:00-18:00 +01:00'.",
                             true,
                             RuleText::parse),
             ScheduledMinimum.getDescriptor(),
@@ -122,6 +123,10 @@ record ItemSyntax(String valueName, String help, boolean hasCommas, Function<Str
     private static Message counterWeight(String text) {
         String[] parts = text.split("=", 2);
         FieldDescriptor counter = CounterWeights.getDescriptor().findFieldByName(parts[0].toLowerCase(Locale.ROOT));
+        if (counter != null && text.endsWith("=0")) {
+            // The API would read 0 as the default weight.
+            throw SettingReader.expected("a weight of 1 to 1000 (--counters selects the counters)", "0");
+        }
         if (counter == null || parts.length < 2 || !parts[1].matches("[1-9][0-9]{0,3}")) {
             throw SettingReader.expected("sessions, memory or cpu with a weight of 1 to 1000", text);
         }

@@ -136,7 +136,8 @@ public record SettingReader(Instant now, Consumer<String> doubts) {
             // Programs that write JSON often make 20.0 of 20. More zeros may be a thousands separator.
             return Integer.valueOf(text.replaceFirst("\\.0$", ""));
         } catch (NumberFormatException e) {
-            throw expected("a whole number" + (key.isInherited() ? ", or inherit" : ""), text);
+            String bound = text.matches("[0-9]+") ? " of at most " + Integer.MAX_VALUE : "";
+            throw expected("a whole number" + bound + (key.isInherited() ? ", or inherit" : ""), text);
         }
     }
 

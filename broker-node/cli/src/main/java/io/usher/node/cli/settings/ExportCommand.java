@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
 public final class ExportCommand extends ClientCommand {
 
     static final String LEFT_OUT =
-            "Not included: secrets, keys, credentials, brokers, the site's address, bindings, and whether hosts are drained.";
+            "Not included: secrets, keys, credentials, brokers, the site's address, bindings, and whether hosts are"
+                    + " drained.";
 
     @Parameters(
             arity = "0..*",

@@ -76,8 +76,8 @@ public final class DirectorySection implements ConfigSection {
                         "{user}@DOMAIN, DOMAIN\\{user} or a distinguished name with {user}",
                         text -> isTemplate(text, isName)),
                 "'{user}@corp.example'",
-                "Instead of a service account, users bind under this name and read their own groups. Also as a",
-                "distinguished name: 'uid={user},ou=people,dc=corp,dc=example'.");
+                "Instead of a service account, users bind under this name and read their own groups.",
+                "Also as a distinguished name: 'uid={user},ou=people,dc=corp,dc=example'.");
     }
 
     @Override
