@@ -43,12 +43,12 @@ async function knownGroupsAreOfferedAndOthersGetAWarning(page, site) {
   });
   const png = await page.screenshot({ clip: { x: 0, y: 0, width: 8, height: 8 } });
   const icon = `data:image/png;base64,${Buffer.concat([png, Buffer.alloc(4096)]).toString("base64")}`;
-  for (const [resourceId, more] of [["payroll", {}], ["pictured", { icon }]]) {
+  for (const [resourceId, more] of [["budget", {}], ["pictured", { icon }]]) {
     await site.call("ResourceService/CreateResource",
       { resourceId, resource: { kind: "KIND_DESKTOP", pools: ["pools/guided"], ...more } });
   }
   await visit(page, "Published");
-  await act(page, "Edit payroll");
+  await act(page, "Edit budget");
   await fill(page, { "Allowed groups": "finanse" });
   await shows(page, /No user has signed in with the group .+finanse.+ Did you mean .+finance/);
   await fitsEverywhere(page, "unknown-group");
@@ -69,7 +69,7 @@ async function knownGroupsAreOfferedAndOthersGetAWarning(page, site) {
 async function theAuditLogShowsRulesAndWhyThereIsNoUndo(page, site) {
   await site.call("ResourceService/UpdateResource", { resource: { name: "resources/pictured", displayName: "Art" } });
   await visit(page, "Audit log");
-  await row(page, "Changed resource payroll").getByText("groups: allow; group=finance").waitFor();
+  await row(page, "Changed resource budget").getByText("groups: allow; group=finance").waitFor();
   await row(page, "Changed resource pictured").getByText("No undo: the earlier settings were too large").waitFor();
   await fitsEverywhere(page, "audit-rules");
 }
@@ -81,7 +81,7 @@ async function aMistypedNameLeadsToTheUser(page, site) {
   assert.ok(await page.getByRole("heading", { name: "Access to resources" }).isHidden());
   await fitsEverywhere(page, "mistyped");
   await anna.click();
-  await row(page, "payroll").getByText("allowed").waitFor();
+  await row(page, "budget").getByText("allowed").waitFor();
 }
 
 async function aWarningLinksToTheFieldThatEndsIt(page, site) {
