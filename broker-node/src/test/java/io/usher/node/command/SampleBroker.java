@@ -26,7 +26,6 @@ import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
 import io.usher.node.api.AllServices;
 import io.usher.node.api.BackupGrpc;
-import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.FakeControl;
 import io.usher.node.api.QueueGrpc;
 import io.usher.node.api.ReplayGrpc;
@@ -45,7 +44,6 @@ import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
 import io.usher.node.api.history.LoadHistoryGrpc;
 import io.usher.node.api.membership.BrokerAddition;
-import io.usher.node.api.membership.BrokerFacts;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
@@ -116,7 +114,7 @@ final class SampleBroker implements AutoCloseable {
     /** With the site of a state. */
     SampleBroker(StateImage start) throws IOException {
         broker = new LocalReplicatedBroker(feed, start);
-        neighbour = serve(List.of(cluster("")));
+        neighbour = serve(List.of(SampleGroup.service(calls, broker, "")));
         server = serve(services().stream().map(this::ending).toList());
     }
 
@@ -127,14 +125,6 @@ final class SampleBroker implements AutoCloseable {
                 new Health(),
                 new Authorization(() -> RoleTable.EMPTY, List.of()),
                 services);
-    }
-
-    /** The brokers as a group, all at one address. */
-    private ClusterGrpc cluster(String address) {
-        SampleGroup group = new SampleGroup(broker, address);
-        Instant started = Instant.now().minus(Duration.ofHours(3));
-        BrokerFacts facts = new BrokerFacts("bremen", address, "b1.example:7401", "0.2.0", started, "group");
-        return new ClusterGrpc(calls, group, group, facts, Runnable::run);
     }
 
     private List<BindableService> services() {
@@ -155,7 +145,7 @@ final class SampleBroker implements AutoCloseable {
                                 calls,
                                 new SiteUpgrade(primary, new SupportedLevels(new BrokerId("b1"), "0.2.0", control))),
                         new BrokerGrpc(calls, watches, primary, new BrokerAddition(control, joiningBrokers), control),
-                        cluster(neighbours()),
+                        SampleGroup.service(calls, broker, neighbours()),
                         SampleAuthority.service(calls),
                         SampleAuthority.rotation(calls),
                         SampleAuthority.sharedAddress(calls),

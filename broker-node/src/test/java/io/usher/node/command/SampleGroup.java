@@ -3,7 +3,10 @@ package io.usher.node.command;
 import io.usher.core.PolicyReplay;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.backup.BackupStatuses;
+import io.usher.node.api.call.Calls;
+import io.usher.node.api.membership.BrokerFacts;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.backup.BackupState;
@@ -19,6 +22,7 @@ import io.usher.node.replication.StateDigestAt;
 import io.usher.proto.v1.BrokerStatus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,14 +32,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The group of the sample site: b1 leads, b2 follows, and b3 is a little behind. */
-final class SampleGroup implements LocalReplica, OtherBrokers {
+public final class SampleGroup implements LocalReplica, OtherBrokers {
 
     private final LocalReplicatedBroker broker;
     private final String address;
 
-    SampleGroup(LocalReplicatedBroker broker, String address) {
+    private SampleGroup(LocalReplicatedBroker broker, String address) {
         this.broker = broker;
         this.address = address;
+    }
+
+    /** The cluster service of this group, whose brokers all have one address. */
+    public static ClusterGrpc service(Calls calls, LocalReplicatedBroker broker, String address) {
+        SampleGroup group = new SampleGroup(broker, address);
+        Instant started = Instant.now().minus(Duration.ofHours(3));
+        BrokerFacts facts = new BrokerFacts("bremen", address, "b1.example:7401", "0.2.0", started, "group");
+        return new ClusterGrpc(calls, group, group, facts, Runnable::run);
     }
 
     private static Peer peer(String id) {

@@ -50,6 +50,7 @@ import io.usher.node.api.siteconfig.SiteConfigGrpc;
 import io.usher.node.api.watch.AssignmentWatches;
 import io.usher.node.api.watch.WatchStreams;
 import io.usher.node.command.Run;
+import io.usher.node.command.SampleGroup;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.factor.SiteKeyFiles;
 import io.usher.node.factor.SiteKeys;
@@ -134,6 +135,7 @@ final class MemoryBroker implements AutoCloseable {
                                 new SiteUpgrade(
                                         PrimaryCalls.hereOnly(control),
                                         new SupportedLevels(control.self(), "", control))),
+                        SampleGroup.service(calls, log, ""),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, new AssignmentWatches(calls, tickets)),
                         new SignInGrpc(calls, authorization),

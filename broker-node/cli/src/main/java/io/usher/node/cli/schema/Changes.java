@@ -1,7 +1,5 @@
 package io.usher.node.cli.schema;
 
-import io.usher.proto.v1.SharedAddressServiceGrpc;
-import io.usher.node.cli.output.table.RoleGrantTable;
 import com.google.common.base.CaseFormat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
@@ -10,6 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.cli.output.table.RoleGrantTable;
 import io.usher.proto.v1.AddHostRequest;
 import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.DeleteNotificationRuleRequest;
@@ -26,6 +25,7 @@ import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.RoleServiceGrpc;
 import io.usher.proto.v1.ScheduleServiceGrpc;
 import io.usher.proto.v1.SetNotificationRuleRequest;
+import io.usher.proto.v1.SharedAddressServiceGrpc;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
 import java.util.List;

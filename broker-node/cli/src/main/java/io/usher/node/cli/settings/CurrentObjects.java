@@ -1,11 +1,11 @@
 package io.usher.node.cli.settings;
 
-import io.usher.node.cli.schema.Changes;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.schema.Changes;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GetBrandingRequest;

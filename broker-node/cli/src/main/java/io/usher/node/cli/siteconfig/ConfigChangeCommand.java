@@ -1,17 +1,6 @@
 package io.usher.node.cli.siteconfig;
 
-import io.usher.proto.v1.ResponseHeader;
-import io.usher.proto.v1.SharedAddress;
-import io.usher.proto.v1.SettingsServiceGrpc;
-import io.usher.node.cli.schema.Changes;
-import io.usher.proto.v1.ReadConsistency;
-import picocli.CommandLine.ParameterException;
-import java.util.HashMap;
-import io.usher.proto.v1.SecuritySettings;
-import io.usher.proto.v1.SetSharedAddressRequest;
-import io.usher.proto.v1.ChangeSettingsRequest;
 import com.google.protobuf.Message;
-import io.usher.proto.v1.RemoveSharedAddressRequest;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
@@ -20,9 +9,18 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
+import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.security.LockoutOption;
 import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.wire.ConfigTexts;
+import io.usher.proto.v1.ChangeSettingsRequest;
+import io.usher.proto.v1.ReadConsistency;
+import io.usher.proto.v1.RemoveSharedAddressRequest;
+import io.usher.proto.v1.ResponseHeader;
+import io.usher.proto.v1.SecuritySettings;
+import io.usher.proto.v1.SetSharedAddressRequest;
+import io.usher.proto.v1.SettingsServiceGrpc;
+import io.usher.proto.v1.SharedAddress;
 import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteConfigSetting;
@@ -30,10 +28,12 @@ import io.usher.proto.v1.SiteConfigValue;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteConfigResponse;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** A command that tests a change of the configuration, and then saves it. */
 abstract class ConfigChangeCommand extends ChangeCommand {

@@ -1,27 +1,27 @@
 package io.usher.node.cli.siteconfig;
 
-import io.usher.node.cli.schema.SettingReader;
-import io.usher.node.config.option.RawValue;
-import io.usher.node.cli.client.BrokerClient;
-import io.usher.proto.v1.SharedAddress;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import io.usher.proto.v1.SiteConfig;
-import io.usher.proto.v1.Site;
-import io.usher.proto.v1.ReadConsistency;
-import io.usher.node.cli.CommandFailedException;
-import java.util.LinkedHashMap;
-import io.usher.proto.v1.UserDomains;
-import java.util.Map;
-import java.time.Instant;
-import io.usher.node.wire.SettingKey;
-import java.util.EnumMap;
-import io.usher.node.cli.ExitCode;
-import io.usher.proto.v1.SiteConfigValue;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.FieldMaskUtil;
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.client.BrokerClient;
+import io.usher.node.cli.schema.SettingReader;
+import io.usher.node.config.option.RawValue;
+import io.usher.node.wire.SettingKey;
+import io.usher.proto.v1.ReadConsistency;
+import io.usher.proto.v1.SharedAddress;
+import io.usher.proto.v1.Site;
+import io.usher.proto.v1.SiteConfig;
+import io.usher.proto.v1.SiteConfigValue;
+import io.usher.proto.v1.UserDomains;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**

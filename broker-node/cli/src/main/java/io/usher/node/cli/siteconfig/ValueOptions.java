@@ -1,6 +1,5 @@
 package io.usher.node.cli.siteconfig;
 
-import java.util.stream.Stream;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The ways to give values on the command line. */
