@@ -28,7 +28,7 @@ class SettingsRoundTripTest {
     private Path folder;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("usher.settings.seeds", 1));
+        return LongStream.rangeClosed(1, Long.getLong("usher.settings.seeds", 2));
     }
 
     @ParameterizedTest(name = "seed {0}")
