@@ -27,7 +27,7 @@ import java.util.Optional;
 /**
  * Adapts the state when log time is set. A step back moves every time that would then lie in the future, so that
  * leases, sign-ins and tokens keep the time that they had left, and nothing that has expired is valid again. A step
- * forward counts as time that has passed, except for the leases of sessions and the permits to stop machines, on which
+ * forward counts as time that has passed, except for the leases of sessions and the permits to call drivers, on which
  * hosts and brokers rely.
  *
  * <p>It walks the records themselves, so that a time in a new component cannot be forgotten.
@@ -88,10 +88,16 @@ record LogTimeStep(LogTime from, LogTime to, LogPosition position) {
     }
 
     private Host withPermitMoved(Host host) {
-        return host.power()
-                .map(power ->
-                        host.with(power.withPermit(power.permit().map(permit -> (PowerPermit) components(permit)))))
+        Host moved = host.power()
+                .map(power -> host.with(power.withPermit(permit(power.permit()))))
                 .orElse(host);
+        return moved.cloned()
+                .map(clone -> moved.with(clone.withCreation(permit(clone.creation()))))
+                .orElse(moved);
+    }
+
+    private Optional<PowerPermit> permit(Optional<PowerPermit> given) {
+        return given.map(permit -> (PowerPermit) components(permit));
     }
 
     /** A host refuses tickets by a time that never goes back within one incarnation. */

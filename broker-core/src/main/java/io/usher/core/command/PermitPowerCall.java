@@ -7,8 +7,8 @@ import io.usher.core.model.host.HostId;
 import java.time.Duration;
 
 /**
- * Asks for a permit to stop or reset a machine. The primary calls the driver only after the answer, and ends its calls
- * within the limit, counted from before it proposed this command. The host gets no user until then.
+ * Asks for a permit to stop, reset or delete a machine. The primary calls the driver only after the answer, and ends
+ * its calls within the limit, counted from before it proposed this command. The host gets no user until then.
  *
  * @param order of the host's power
  * @param limit 1 ms to 1 hour

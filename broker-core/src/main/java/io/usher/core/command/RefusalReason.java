@@ -110,6 +110,8 @@ public enum RefusalReason {
     HOST_IN_USE,
     /** The machine of the host is being stopped or reset, or a call of its driver may still stop it. */
     HOST_POWER_BUSY,
+    /** The host's pool creates and deletes its machines, which rules out the request. */
+    HOST_FROM_TEMPLATE,
     /** Another host has the machine. */
     MACHINE_IN_USE,
     /** The machine of the host that belongs to the user or the device did not start. */

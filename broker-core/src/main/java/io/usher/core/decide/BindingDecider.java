@@ -59,6 +59,12 @@ final class BindingDecider {
                     "found",
                     command.pool());
         }
+        boolean mayBeDeleted = host.get().cloned().isPresent()
+                && host.get().power().orElseThrow().mayBeStopped(context.now());
+        return mayBeDeleted ? Ruling.refuse(RefusalReason.HOST_POWER_BUSY, "host", command.host()) : bind(command);
+    }
+
+    private Ruling bind(CreateBinding command) {
         Optional<HostBinding> other =
                 view.bindings().find(command.host()).or(() -> view.bindings().of(command.pool(), command.owner()));
         if (other.isPresent()) {
@@ -97,7 +103,8 @@ final class BindingDecider {
 
     /**
      * Hosts that were bound by assignments that are over now, without an arrival: they were never used, and their users
-     * are free to go elsewhere. Where the user has another session the host stays bound.
+     * are free to go elsewhere. Where the user has another session the host stays bound. So does a personal clone,
+     * which no other user could get.
      */
     List<Event> release(List<Session> over) {
         if (!view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)) {
@@ -105,6 +112,8 @@ final class BindingDecider {
         }
         Set<SessionId> ended = over.stream().map(Session::id).collect(Collectors.toCollection(TreeSet::new));
         return over.stream()
+                .filter(session ->
+                        view.host(session.host()).filter(Host::isPersonal).isEmpty())
                 .flatMap(session -> view.bindings().find(session.host()).stream()
                         .filter(binding -> binding.changed().equals(session.created()))
                         // A session that is pending again after an arrival has a later start of its wait.

@@ -6,6 +6,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.decide.assignment.AssignmentDecider;
 import io.usher.core.decide.assignment.QueueDecider;
 import io.usher.core.decide.authority.RotationDecider;
+import io.usher.core.decide.clone.CloneDecider;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.CommandTable.Handler;
 import io.usher.core.decide.common.Ruling;
@@ -33,6 +34,7 @@ public final class Deciders {
             AssignmentDecider.COMMANDS,
             BindingDecider.COMMANDS,
             BrokerDecider.COMMANDS,
+            CloneDecider.COMMANDS,
             FolderDecider.COMMANDS,
             GatewayDecider.COMMANDS,
             HealthDecider.COMMANDS,

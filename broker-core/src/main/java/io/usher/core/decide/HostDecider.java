@@ -9,6 +9,7 @@ import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.UpdateHost;
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Ruling;
@@ -25,6 +26,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
@@ -94,11 +96,21 @@ final class HostDecider {
         }
         return Etag.refuseUnless(command.expected(), found.get().changed())
                 .or(() -> refuseToClose(found.get(), command))
+                .or(() -> refuseToReplaceClone(found.get(), command.settings()))
                 .or(() -> power().refuseMachine(command.id(), command.settings().machine()))
                 .orElseGet(() -> {
                     Host host = found.get().withSettings(command.settings(), context.position());
                     return new Ruling(new HostAnswer(host), new LogonDecider(view, context).changesTo(List.of(host)));
                 });
+    }
+
+    private static Optional<Ruling> refuseToReplaceClone(Host host, HostSettings settings) {
+        boolean namesOther =
+                settings.machine().isPresent() || settings.agentlessAddress().isPresent();
+        return host.isFromTemplate() && namesOther
+                ? Optional.of(
+                        CloneRules.refuse(host, "it cannot have a machine or an address; add another host for that"))
+                : Optional.empty();
     }
 
     private Ruling recordIdentity(RecordHostIdentity command) {
@@ -127,7 +139,8 @@ final class HostDecider {
         if (host.get().isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
         }
-        return power().refuseToRelease(host.get())
+        return CloneRules.refuseRemoval(host.get())
+                .or(() -> power().refuseToRelease(host.get()))
                 .orElseGet(() -> new EnrolledPool(view, context.now(), command.id())
                         .removing(host.get(), removal(command.id())));
     }
@@ -145,6 +158,9 @@ final class HostDecider {
         Host host = found.get();
         if (host.pool().equals(command.pool())) {
             return Ruling.done();
+        }
+        if (host.isFromTemplate()) {
+            return CloneRules.refuse(host, "it cannot move; give the other pool a template");
         }
         if (host.isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());

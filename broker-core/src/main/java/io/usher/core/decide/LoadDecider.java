@@ -90,7 +90,7 @@ final class LoadDecider {
 
     private Load withOverload(Host host, Load load) {
         PoolSettings pool = view.pool(host.pool()).orElseThrow().settings();
-        return pool.powerPolicy().autoscale() && view.featureLevel().covers(FeatureLevel.REVISED_POWER)
+        return pool.powerPolicy().isAutomatic() && view.featureLevel().covers(FeatureLevel.REVISED_POWER)
                 ? load.withOverloadedSince(
                         LoadCeiling.overloadedSince(host.status().load(), load, pool.counters(), context.now()))
                 : load;

@@ -7,11 +7,14 @@ import io.usher.core.command.DeletePool;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.Refusals;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event.PoolChanged;
 import io.usher.core.event.Event.PoolDeleted;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.Machine;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.Optional;
@@ -39,7 +42,9 @@ final class PoolDecider {
         if (view.pools().size() >= Limits.POOLS) {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "pools", "bound", Limits.POOLS);
         }
-        return changed(new Pool(command.id(), command.description(), command.settings(), context.position()));
+        return refuseTemplate(Optional.empty(), command.settings())
+                .orElseGet(() ->
+                        changed(new Pool(command.id(), command.description(), command.settings(), context.position())));
     }
 
     private Ruling update(UpdatePool command) {
@@ -48,8 +53,18 @@ final class PoolDecider {
             return notFound(command.id());
         }
         return Etag.refuseUnless(command.expected(), pool.get().changed())
+                .or(() -> refuseTemplate(pool, command.settings()))
                 .orElseGet(() -> changed(
                         pool.get().withSettings(command.description(), command.settings(), context.position())));
+    }
+
+    /** The machine of a host gets started or deleted, and either would destroy the clones that share its disk. */
+    private Optional<Ruling> refuseTemplate(Optional<Pool> before, PoolSettings settings) {
+        Optional<Machine> template = settings.powerPolicy().template();
+        return template.equals(
+                        before.flatMap(pool -> pool.settings().powerPolicy().template()))
+                ? Optional.empty()
+                : Refusals.machineInUse(view, template, host -> true);
     }
 
     private Ruling delete(DeletePool command) {

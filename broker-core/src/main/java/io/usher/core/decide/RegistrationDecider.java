@@ -4,6 +4,7 @@ import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RegisterHost;
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.EnrolledPool;
@@ -51,6 +52,9 @@ final class RegistrationDecider {
         Host host = found.get();
         if (!host.pool().equals(command.pool())) {
             return inOtherPool(command, host.pool());
+        }
+        if (host.isFromTemplate() && host.machine().isEmpty()) {
+            return CloneRules.refuse(host, "it has no machine yet; give this one another id");
         }
         if (command.isInForce(host)) {
             return Ruling.answer(new HostAnswer(host));

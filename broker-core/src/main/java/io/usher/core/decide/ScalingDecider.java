@@ -19,7 +19,6 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
 import io.usher.core.model.pool.ScalingDirection;
-import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
 import java.util.ArrayList;
@@ -168,8 +167,7 @@ public final class ScalingDecider {
         long taken = 0;
         for (Host host : view.hostsOf(pool.id())) {
             if (host.isOpen()
-                    || (host.powerState() == PowerState.STARTING
-                            && host.settings().logonControl() == LogonControl.ENABLED)) {
+                    || (host.powerState().isComingUp() && host.settings().logonControl() == LogonControl.ENABLED)) {
                 SeatUse use = SeatUse.of(view, host);
                 hosts++;
                 seats += use.seats();

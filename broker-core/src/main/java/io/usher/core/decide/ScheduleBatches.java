@@ -100,11 +100,12 @@ final class ScheduleBatches {
         return new ScheduleBatch(number, hosts, start, false, waking);
     }
 
-    /** A message alone is no reason to start a machine, and a reset would discard the updates. */
+    /** A message alone is no reason to start a machine, and a reset or deletion would discard the updates. */
     private boolean isToWake(ScheduleSettings settings, Host host) {
         return view.featureLevel().covers(FeatureLevel.REVISED_POWER)
                 && host.powerState() != PowerState.ON
                 && host.powerState() != PowerState.FAILED
+                && (!host.isFromTemplate() || host.isPersonal())
                 && host.settings().logonControl() == LogonControl.ENABLED
                 && settings.steps().stream().anyMatch(step -> step.closes() || step.action() == ScheduleAction.REBOOT)
                 && !view.pool(host.pool())

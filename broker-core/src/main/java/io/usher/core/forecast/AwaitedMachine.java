@@ -3,6 +3,8 @@ package io.usher.core.forecast;
 import io.usher.core.decide.assignment.Demand;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.power.PowerState;
+import io.usher.core.model.power.Rollout;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatUse;
@@ -30,8 +32,14 @@ public final class AwaitedMachine {
                             .filter(host -> isForAnyUser(view, host));
             return hosts.filter(host -> host.power().isPresent() && !host.isReady() && demand.fits(host))
                     .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
+                    .filter(host -> host.powerState() != PowerState.ABSENT || createsMachines(view, host))
                     .min(Comparator.comparingInt(AwaitedMachine::distance));
         });
+    }
+
+    private static boolean createsMachines(BrokerView view, Host host) {
+        Rollout rollout = view.pool(host.pool()).orElseThrow().rollout();
+        return !rollout.restored() && rollout.inUse().limit(1).anyMatch(version -> !version.isFailing());
     }
 
     private static boolean isForAnyUser(BrokerView view, Host host) {
@@ -39,17 +47,17 @@ public final class AwaitedMachine {
             return false;
         }
         return switch (host.powerState()) {
-            case STARTING, RESETTING, FAILED -> true;
-            case ON, OFF, STOPPING ->
-                view.pool(host.pool()).orElseThrow().settings().powerPolicy().autoscale();
+            case STARTING, CREATING, RESETTING, FAILED -> true;
+            case ON, OFF, STOPPING, ABSENT, DELETING ->
+                view.pool(host.pool()).orElseThrow().settings().powerPolicy().isAutomatic();
         };
     }
 
     private static int distance(Host host) {
         return switch (host.powerState()) {
-            case STARTING -> 0;
-            case OFF -> 1;
-            case STOPPING, RESETTING -> 2;
+            case STARTING, CREATING -> 0;
+            case OFF, ABSENT -> 1;
+            case STOPPING, RESETTING, DELETING -> 2;
             case FAILED -> 3;
             case ON -> 4;
         };

@@ -1,14 +1,17 @@
 package io.usher.core.forecast;
 
 import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.power.PowerChanges;
 import io.usher.core.decide.power.PowerReview;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.UtcOffset;
 import io.usher.core.state.BrokerView;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Predicts whether a review of power would have a result, so that the log gets no empty ones. */
@@ -29,6 +32,13 @@ public final class DuePower {
                 .map(zone -> new UtcOffset(zone, offsetSeconds.applyAsInt(zone)))
                 .toList());
         return PowerReview.isDue(view, now, review) ? List.of(review) : List.of();
+    }
+
+    /** The action for which the primary should call the host's driver now. */
+    public static Optional<PowerAction> action(BrokerView view, Host host, LogTime now) {
+        return host.power()
+                .flatMap(power -> power.dueAction(now))
+                .filter(action -> PowerAction.REQUESTS.contains(action) || !CloneRules.isRestored(view, host));
     }
 
     /** Whether the primary should ask the host's driver if its machine is off. */

@@ -19,10 +19,13 @@ public final class HostEvaluation {
     /** The host's verdict, with its score when it may take a session. */
     public static CandidateVerdict of(Candidate candidate, PoolSettings settings, FeatureLevel level) {
         Verdict verdict = filter(candidate, settings, settings.dedication().isOn());
+        if (candidate.host().isPersonal() && (verdict.isPlaceable() || verdict == Verdict.OFF)) {
+            verdict = Verdict.NOT_RESET;
+        }
         if (!verdict.isPlaceable()) {
             return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
         }
-        if (verdict == Verdict.ELIGIBLE && settings.powerPolicy().autoscale()) {
+        if (verdict == Verdict.ELIGIBLE && settings.powerPolicy().isAutomatic()) {
             verdict = underAutoPower(candidate.host());
         }
         PlacementMethod method = PlacementMethod.of(settings.methodInEffect(level));
@@ -82,9 +85,9 @@ public final class HostEvaluation {
         return switch (host.powerState()) {
             case ON ->
                 settings.powerPolicy().resetAfterLogOff() && !isClean(host) ? Verdict.NOT_RESET : Verdict.ELIGIBLE;
-            case OFF -> Verdict.OFF;
-            case STARTING -> Verdict.STARTING;
-            case STOPPING -> Verdict.STOPPING;
+            case OFF, ABSENT -> Verdict.OFF;
+            case STARTING, CREATING -> Verdict.STARTING;
+            case STOPPING, DELETING -> Verdict.STOPPING;
             case RESETTING -> Verdict.RESETTING;
             case FAILED -> Verdict.POWER_FAILED;
         };

@@ -19,6 +19,9 @@ public record SeatUse(long seats, long taken) {
     public static SeatUse of(BrokerView view, Host host) {
         Pool pool = view.pool(host.pool()).orElseThrow();
         long sessions = view.seats(host.id()).taken();
+        if (host.isPersonal()) {
+            return new SeatUse(1, 1);
+        }
         boolean isOneSeat =
                 pool.settings().dedication().isOn() && view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS);
         if (!isOneSeat) {

@@ -18,6 +18,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
 import io.usher.core.model.pool.UsageHistory;
+import io.usher.core.model.power.HostPower;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.schedule.Schedule;
@@ -123,6 +124,11 @@ public record StateImage(
                 old.config(),
                 old.changed()));
         image.brokers = List.of();
+        image.pools = pools.stream().map(this::paused).toList();
+        image.hosts = hosts.stream()
+                .map(host ->
+                        host.power().map(HostPower::restored).map(host::with).orElse(host))
+                .toList();
         image.security = secured.withoutTokens();
         image.sessions = sessions.stream()
                 .map(session -> session.with(session.status().withoutAction(), session.changed()))
@@ -137,6 +143,13 @@ public record StateImage(
         image.waiting = WaitingImage.EMPTY;
         image.notifications = notifications.withoutPending();
         return image.withoutAnswers().build();
+    }
+
+    /** Machines may have been created, used or deleted since this image was taken. */
+    private Pool paused(Pool pool) {
+        boolean hasClones = pool.settings().powerPolicy().template().isPresent()
+                || hosts.stream().anyMatch(host -> host.pool().equals(pool.id()) && host.isFromTemplate());
+        return hasClones ? pool.with(pool.rollout().withRestored(true)) : pool;
     }
 
     /**

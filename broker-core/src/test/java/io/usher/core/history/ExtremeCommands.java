@@ -60,6 +60,7 @@ final class ExtremeCommands {
             " ",
             "10.0.0.0/8",
             "2028-02-29",
+            "ffffffff-ffff-ffff-ffff-ffffffffffff",
             "daily 00:00-24:00",
             "sat,sun 22:00-06:00 -14:00");
     private static final List<Long> NUMBERS =

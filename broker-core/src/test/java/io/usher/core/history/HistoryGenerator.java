@@ -50,6 +50,9 @@ public final class HistoryGenerator {
         add(4, new SettingsCommands(chance, admin, filters)::next);
         // Hosts that are off would leave little of the rest to see in all histories.
         add(chance.percent(35) ? 24 : 1, new PowerCommands(chance)::next);
+        if (seed % 10 == 0) {
+            add(30, new CloneCommands(chance)::next);
+        }
         if (chance.percent(80)) {
             opening.add(view -> admin.foundSite());
         }

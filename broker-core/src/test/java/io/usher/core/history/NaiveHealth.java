@@ -52,7 +52,7 @@ final class NaiveHealth {
         long unhealthy = enabled.stream()
                 .filter(host -> host.isReady() && !host.isHealthy())
                 .count();
-        boolean canStart = Recount.pool(image, pool).settings().powerPolicy().autoscale()
+        boolean canStart = Recount.pool(image, pool).settings().powerPolicy().isAutomatic()
                 && enabled.stream()
                         .anyMatch(host -> host.isHealthy()
                                 && !Set.of(PowerState.ON, PowerState.FAILED).contains(host.powerState()));

@@ -78,7 +78,7 @@ final class NaivePlacement {
     }
 
     private static Verdict underAutoPower(Verdict verdict, Host host, Pool pool) {
-        if (verdict != Verdict.ELIGIBLE || !pool.settings().powerPolicy().autoscale()) {
+        if (verdict != Verdict.ELIGIBLE || !pool.settings().powerPolicy().isAutomatic()) {
             return verdict;
         }
         if (host.status().load().overloadedSince().isPresent()) {
@@ -125,15 +125,20 @@ final class NaivePlacement {
                 return Verdict.OCCUPIED;
             }
         }
-        return verdictOfOwn(image, host, false);
+        Verdict verdict = verdictOfOwn(image, host, false);
+        return host.isPersonal() && (verdict.isPlaceable() || verdict == Verdict.OFF) ? Verdict.NOT_RESET : verdict;
     }
 
     /** What is left to say of a host that is open and, where hosts have owners, one's own. */
     private static Verdict verdictOfOwn(StateImage image, Host host, boolean isForOwner) {
         if (host.powerState() != PowerState.ON) {
-            return host.powerState() == PowerState.FAILED
-                    ? Verdict.POWER_FAILED
-                    : Verdict.valueOf(host.powerState().name());
+            return switch (host.powerState()) {
+                case FAILED -> Verdict.POWER_FAILED;
+                case ABSENT -> Verdict.OFF;
+                case CREATING -> Verdict.STARTING;
+                case DELETING -> Verdict.STOPPING;
+                default -> Verdict.valueOf(host.powerState().name());
+            };
         }
         if (Recount.pool(image, host.pool()).settings().powerPolicy().resetAfterLogOff()
                 && !host.power().map(HostPower::use).equals(Optional.of(MachineUse.CLEAN))) {

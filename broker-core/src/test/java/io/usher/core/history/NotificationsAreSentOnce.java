@@ -13,11 +13,14 @@ import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.model.notification.NotificationRule;
 import io.usher.core.model.notification.NotificationRuleId;
 import io.usher.core.model.pool.DedicationMode;
+import io.usher.core.model.power.CloneStage;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.StateImage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -99,7 +102,9 @@ final class NotificationsAreSentOnce implements Invariant {
         }
         if (condition.measure() == NotificationMeasure.FAILED_HOSTS) {
             return (int) hosts.stream()
-                    .filter(host -> host.powerState() == PowerState.FAILED)
+                    .filter(host -> host.powerState() == PowerState.FAILED
+                            || (host.isReady()
+                                    && host.cloned().map(HostClone::stage).equals(Optional.of(CloneStage.FAILED))))
                     .count();
         }
         if (condition.measure() == NotificationMeasure.SESSIONS) {
@@ -119,7 +124,7 @@ final class NotificationsAreSentOnce implements Invariant {
                 .toList();
         int taken = open.stream().mapToInt(host -> taken(image, host)).sum();
         int seats = open.stream()
-                .mapToInt(host -> isDedicated(image, host) ? 1 : Recount.seats(image, host))
+                .mapToInt(host -> isDedicated(image, host) || host.isPersonal() ? 1 : Recount.seats(image, host))
                 .sum();
         return seats > 0 ? 100 * taken / seats : hosts.isEmpty() ? 0 : 100;
     }
@@ -128,6 +133,9 @@ final class NotificationsAreSentOnce implements Invariant {
     private static int taken(StateImage image, Host host) {
         int sessions = Recount.taken(image, host.id());
         boolean isOwned = NaiveBindings.isTaken(image, host.pool(), host.id());
+        if (host.isPersonal()) {
+            return 1;
+        }
         return isDedicated(image, host) ? Math.min(1, sessions + (isOwned ? 1 : 0)) : sessions;
     }
 

@@ -72,7 +72,7 @@ final class PowerCommands {
                     new HostLoad(host.id(), host.incarnation(), chance.between(750, 1000), 0, 0, view.applied())));
         }
         if (kind <= 13) {
-            return new ControlHostPower(host.id(), chance.oneOf(List.of(PowerAction.values())));
+            return new ControlHostPower(host.id(), chance.oneOf(PowerAction.REQUESTS));
         }
         LogPosition order = chance.percent(90) ? host.power().orElseThrow().order() : view.applied();
         if (kind <= 15) {

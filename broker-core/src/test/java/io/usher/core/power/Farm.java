@@ -13,16 +13,20 @@ import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportPower;
+import io.usher.core.command.UpdatePool;
 import io.usher.core.forecast.DuePower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
@@ -33,16 +37,17 @@ import io.usher.core.transcript.StepText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A site with a clock, and the machines of its hosts as they really are. */
 final class Farm {
 
     private final SortedMap<HostId, Guest> guests = new TreeMap<>();
+    private final Hypervisor hypervisor = new Hypervisor(this);
     private Broker broker = Broker.empty();
     private LogTime now = LogTime.ZERO;
     private long index;
@@ -67,6 +72,30 @@ final class Farm {
             accept("UpdateHost id=" + guest.id + " machine=kvm:" + guest.id);
         }
         return this;
+    }
+
+    /** Adds a pool with a desktop of the same name, and no hosts. */
+    Farm templatePool(String id, int maxMachines, String settings, String power) {
+        return pool(id, 0, settings + " power={template=kvm:one maxMachines=" + maxMachines + " " + power + "}");
+    }
+
+    void setTemplate(String pool, Optional<String> template, int maxMachines) {
+        Pool known = view().pool(new PoolId(pool)).orElseThrow();
+        PowerPolicy policy =
+                known.settings().powerPolicy().withTemplate(template.map(id -> new Machine("kvm:" + id)), maxMachines);
+        assertThat(apply(new UpdatePool(
+                        known.id(), Optional.empty(), "", known.settings().with(policy))))
+                .isInstanceOf(Answer.class);
+    }
+
+    Hypervisor hypervisor() {
+        return hypervisor;
+    }
+
+    /** Replaces the site with one that begins with a backup. */
+    void restore(StateImage backup) {
+        index += 1_000_000;
+        broker = Broker.restore(backup.asNewSite(new SiteId("main"), index));
     }
 
     /** Applies a command in the language of the transcripts. */
@@ -107,6 +136,10 @@ final class Farm {
 
     /** Carries out the due action or probe of a host, with a driver that works. */
     void drive(HostId id) {
+        if (host(id.value()).isFromTemplate()) {
+            CloneCall.due(this, id, CloneCall.Bug.NONE).ifPresent(CloneCall::finish);
+            return;
+        }
         HostPower power = power(id.value());
         power.dueAction(now).ifPresent(action -> {
             if (action != PowerAction.START
@@ -130,11 +163,15 @@ final class Farm {
     /** Lets primary, drivers and agents work without the passing of time, until a reset and a start can be over. */
     Farm settle() {
         for (int round = 0; round < 4; round++) {
-            guests.values().forEach(Guest::speak);
+            guests().forEach(Guest::speak);
             review();
-            guests.keySet().forEach(this::drive);
+            driveAll();
         }
         return this;
+    }
+
+    void driveAll() {
+        view().hosts().stream().map(Host::id).toList().forEach(this::drive);
     }
 
     Farm after(Duration time) {
@@ -162,7 +199,7 @@ final class Farm {
     /** Lets every user with a ticket in. */
     void arrive() {
         for (Session session : List.copyOf(view().sessions())) {
-            guest(session.host().value()).admit(session);
+            guestOf(session.host()).ifPresent(guest -> guest.admit(session));
         }
     }
 
@@ -188,10 +225,15 @@ final class Farm {
     }
 
     Guest guest(String host) {
-        return Objects.requireNonNull(guests.get(new HostId(host)));
+        return guestOf(new HostId(host)).orElseThrow();
+    }
+
+    private Optional<Guest> guestOf(HostId id) {
+        return Optional.ofNullable(guests.get(id)).or(() -> view().host(id).flatMap(hypervisor::guestOf));
     }
 
     List<Guest> guests() {
-        return List.copyOf(guests.values());
+        return Stream.concat(guests.values().stream(), hypervisor.guests().stream())
+                .toList();
     }
 }

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** A machine with its agent and its users. It fails the test when it is switched off under one of them. */
 final class Guest {
@@ -43,6 +44,8 @@ final class Guest {
     private final Farm farm;
     private final PoolId pool;
     private final SortedMap<SessionId, InventoryEntry> sessions = new TreeMap<>();
+    private String name = "run";
+    private BooleanSupplier isAccepted = () -> true;
     private boolean isRunning;
     private boolean isShuttingDown;
     private Optional<UserName> filesOf = Optional.of(new UserName("installer"));
@@ -57,6 +60,14 @@ final class Guest {
         this.farm = farm;
         this.id = id;
         this.pool = pool;
+    }
+
+    /** The guest of a new clone. Its agent speaks only once it has joined, and while the site accepts its key. */
+    Guest(Farm farm, HostId id, PoolId pool, String uuid, BooleanSupplier isAccepted) {
+        this(farm, id, pool);
+        this.name = uuid;
+        this.isAccepted = isAccepted;
+        filesOf = Optional.empty();
     }
 
     void obey(PowerAction action) {
@@ -98,7 +109,7 @@ final class Guest {
     /** The agent registers, and reports its sessions and load. */
     void speak() {
         register();
-        if (isRunning) {
+        if (isRunning && isAccepted.getAsBoolean()) {
             sessions.keySet()
                     .removeIf(session -> !isLive(session)
                             || farm.view().session(session).orElseThrow().isLoggingOff());
@@ -154,8 +165,8 @@ final class Guest {
     }
 
     void register() {
-        if (isRunning) {
-            farm.apply(new RegisterHost(id, pool, "run" + boots, id + ":3389", HostSettings.DEFAULTS));
+        if (isRunning && isAccepted.getAsBoolean()) {
+            farm.apply(new RegisterHost(id, pool, name + boots, id + ":3389", HostSettings.DEFAULTS));
         }
     }
 
@@ -165,13 +176,14 @@ final class Guest {
     }
 
     void admit(Session session) {
-        if (!isRunning || !farm.host(id.value()).registration().agentInstance().equals("run" + boots)) {
+        if (!isRunning || !farm.host(id.value()).registration().agentInstance().equals(name + boots)) {
             return;
         }
         Reply reply = farm.apply(new RedeemTicket(
                 id, incarnation(), ++epoch, session.id(), session.grant().fence(), false));
         if (reply instanceof Answer) {
-            if (farm.view().pool(pool).orElseThrow().settings().powerPolicy().resetAfterLogOff()) {
+            if (farm.view().pool(pool).orElseThrow().settings().powerPolicy().resetAfterLogOff()
+                    || farm.host(id.value()).isPersonal()) {
                 assertThat(filesOf.orElse(session.user()))
                         .as("%s is %s", id, USED_BEFORE)
                         .isEqualTo(session.user());
@@ -189,6 +201,10 @@ final class Guest {
     void logOffAll() {
         logins = 0;
         sessions.clear();
+    }
+
+    Optional<UserName> filesOf() {
+        return filesOf;
     }
 
     boolean isRunning() {

@@ -192,7 +192,7 @@ class PowerHistoryTest {
                     farm.tell("ControlHostLogons host=" + guest.id + " control="
                             + (random.nextInt(6) == 0 ? "DRAIN" : "ENABLED"));
                 default -> {
-                    PowerAction action = any(List.of(PowerAction.values()));
+                    PowerAction action = any(PowerAction.REQUESTS);
                     // With a start, an administrator vouches that the guest is not shutting down, and with the stop of
                     // a silent host that nobody uses it.
                     if (action == PowerAction.START ? !guest.isShuttingDown() : !guest.hasUnseenLogin()) {

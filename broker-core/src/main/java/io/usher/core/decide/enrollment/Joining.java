@@ -38,6 +38,9 @@ public final class Joining {
 
     /** Records the enrollment, or refuses it. */
     public Ruling decide(Optional<PoolId> pool) {
+        if (name.host().filter(Host::isFromTemplate).isPresent()) {
+            return name.refuse(RefusalReason.NAME_IN_USE);
+        }
         if (name.withKey(keySha256).isPresent()) {
             return record(pool, name.issueTime());
         }
@@ -53,6 +56,11 @@ public final class Joining {
                         : record(pool, name.issueTime());
             case HOST, GATEWAY -> isInUse() ? name.refuse(RefusalReason.NAME_IN_USE) : takeOver(pool);
         };
+    }
+
+    /** Records a clone. Its predecessors need no revocation, since each certificate names its own machine. */
+    public Ruling asClone(PoolId pool) {
+        return record(Optional.of(pool), name.issueTime());
     }
 
     /** A machine that is being reinstalled is not up, so this is a second one with the same name. */

@@ -33,7 +33,9 @@ public final class RenewalDecider {
         if (name.isRevoked(command.presentedIssued())) {
             return name.refuse(RefusalReason.CERTIFICATE_REVOKED);
         }
-        if ((view.securitySettings().strict() && !mayHaveKey(name, command)) || mayBeForged(command)) {
+        if ((view.securitySettings().strict() && !mayHaveKey(name, command))
+                || mayBeForged(command)
+                || isOfFormerClone(name, command)) {
             return name.refuse(RefusalReason.KEY_NOT_ENROLLED);
         }
         Enrollment next = renewed(name, command);
@@ -59,6 +61,17 @@ public final class RenewalDecider {
                         .map(known -> known.keySha256().isEmpty()
                                 || command.presentedIssued().isAfter(known.issued()))
                         .orElseGet(() -> !name.hasNoRoom());
+    }
+
+    private static boolean isOfFormerClone(HolderName name, RenewCertificate command) {
+        return name.host()
+                .filter(Host::isFromTemplate)
+                .filter(host -> host.cloned()
+                        .filter(clone -> clone.keySha256().stream().allMatch(command.keySha256()::equals))
+                        .filter(clone ->
+                                clone.hasJoined() && command.keySha256().equals(command.presentedKeySha256()))
+                        .isEmpty())
+                .isPresent();
     }
 
     /** The key of a CA that is being replaced may be stolen, so its certificates prove nothing by themselves. */

@@ -3,6 +3,7 @@ package io.usher.core.decide.power;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerState;
@@ -43,6 +44,6 @@ final class DriverHistory {
     }
 
     private static String driver(Host host) {
-        return host.settings().machine().orElseThrow().driver();
+        return host.machine().map(Machine::driver).orElse("");
     }
 }

@@ -1,7 +1,10 @@
 package io.usher.core.decide.power;
 
 import io.usher.core.decide.assignment.Demand;
+import io.usher.core.decide.clone.CloneResults;
+import io.usher.core.decide.clone.PoolClones;
 import io.usher.core.event.Event;
+import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.PoolHealth;
@@ -19,6 +22,7 @@ import io.usher.core.state.BrokerView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -41,8 +45,10 @@ final class PoolPlan {
     private final BrokerView view;
     private final PowerChanges changes;
     private final LogTime now;
+    private final Pool reviewed;
     private final PoolSettings settings;
     private final PowerPolicy policy;
+    private final PoolClones clones;
     private final PoolRules rules;
     private final HostOrder order;
     private final boolean failsOpen;
@@ -56,7 +62,13 @@ final class PoolPlan {
     private final SortedMap<UserName, HostId> seated;
     private final List<Demand> demands = new ArrayList<>();
 
-    PoolPlan(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
+    PoolPlan(
+            BrokerView view,
+            PowerChanges changes,
+            DriverHistory drivers,
+            LogPosition position,
+            LogTime now,
+            Pool pool) {
         this.view = view;
         this.changes = changes;
         this.now = now;
@@ -64,10 +76,16 @@ final class PoolPlan {
         policy = settings.powerPolicy();
         failsOpen = view.failsOpen(pool);
         seated = new TreeMap<>(Comparator.comparing(view.names()::user));
-        rules = new PoolRules(view, changes, drivers, now, pool);
+        List<Host> advanced = view.hostsOf(pool.id()).stream()
+                .map(host -> host.power().isPresent() ? changes.advanced(host) : host)
+                .toList();
+        CloneResults results = CloneResults.of(view, now, pool, advanced);
+        reviewed = results.pool();
+        clones = new PoolClones(view, position, now, results);
+        rules = new PoolRules(view, changes, drivers, clones, now, pool);
         order = new HostOrder(view, drivers, now, pool.id());
-        for (Host host : view.hostsOf(pool.id())) {
-            put(host.power().isPresent() ? rules.maintained(changes.advanced(host)) : host);
+        for (Host host : results.hosts()) {
+            put(host.power().isPresent() ? rules.maintained(host) : host);
         }
         hosts.values().stream()
                 .filter(rules::mayStart)
@@ -79,11 +97,19 @@ final class PoolPlan {
         return Objects.requireNonNull(hosts.get(id));
     }
 
+    Collection<Host> hosts() {
+        return Collections.unmodifiableCollection(hosts.values());
+    }
+
     Stream<Event> events() {
-        return hosts.values().stream()
-                .filter(host ->
-                        !host.power().equals(view.host(host.id()).orElseThrow().power()))
+        Stream<Event> ofHosts = hosts.values().stream()
+                .filter(host -> !host.equals(view.host(host.id()).orElseThrow()))
                 .map(PowerChanges::event);
+        Stream<Event> ofPool = Stream.of(reviewed)
+                .filter(pool -> !pool.rollout()
+                        .equals(view.pool(pool.id()).orElseThrow().rollout()))
+                .map(Event.PoolChanged::new);
+        return Stream.concat(ofPool, ofHosts);
     }
 
     /** Reserves a seat on a host that runs or is starting. */
@@ -124,28 +150,27 @@ final class PoolPlan {
     void wake(HostId id, Demand demand) {
         Host host = host(id);
         awaited.add(id);
-        if (PoolRules.isEnabled(host)
-                && demand.fits(host)
-                && PowerChanges.isStartable(host)
-                && !hasFailedFor(host, demand)) {
-            startable.remove(id);
-            put(changes.begin(host, PowerAction.START, PowerCause.DEMAND));
+        boolean isStartable = isAbsent(host) ? clones.mayCreate() : PowerChanges.isStartable(host);
+        if (PoolRules.isEnabled(host) && demand.fits(host) && isStartable && !hasFailedFor(host, demand)) {
+            start(id, PowerCause.DEMAND);
         }
     }
 
     /** Whether the machine has failed to start since the user asked. */
     static boolean hasFailedFor(Host host, Demand demand) {
         return host.power()
-                .filter(power -> power.state() == PowerState.FAILED && power.hasFailed(PowerAction.START))
+                .filter(power -> power.state() == PowerState.FAILED)
+                .filter(power -> power.hasFailed(PowerAction.START) || power.hasFailed(PowerAction.CREATE))
                 .filter(power -> !demand.since().isAfter(power.since()))
                 .isPresent();
     }
 
     /** Starts and stops hosts for the minimum and the spare seats. */
     void scale(LogTime localTime) {
+        createTrial();
         int minimum = settings.minOpenHosts();
         int spareSeats = 0;
-        if (policy.autoscale()) {
+        if (policy.isAutomatic()) {
             minimum = Math.max(
                     Math.max(minimum, policy.minHosts()), policy.timetable().minimumAt(localTime, view.featureLevel()));
             minimum = Math.max(minimum, needsAlternative() ? 2 : 0);
@@ -154,20 +179,53 @@ final class PoolPlan {
                 scaleUp(minimum, spareSeats);
             }
         }
-        SortedSet<HostId> idle = idle(minimum, spareSeats);
+        CloneReplacement replacement = new CloneReplacement(this, rules, clones, policy);
+        replacement.run(minimum, spareSeats);
+        SortedSet<HostId> idle = idle(minimum, replacement.spareSeats(spareSeats));
         updateMachines(host -> idle.contains(host.id()) ? waitedOrStopped(host) : needed(host));
         updateMachines(
                 host -> rules.isStartAbandoned(host) ? changes.begin(host, PowerAction.STOP, PowerCause.IDLE) : host);
         if (view.featureLevel().covers(FeatureLevel.REVISED_POWER)) {
-            SortedSet<HostId> surplus = policy.autoscale() ? surplus(minimum, spareSeats) : new TreeSet<>();
+            SortedSet<HostId> surplus = policy.isAutomatic()
+                    ? new SurplusHosts(rules, clones).among(hosts.values(), minimum, spareSeats)
+                    : new TreeSet<>();
             updateMachines(host -> host.with(PowerChanges.power(host).withSurplus(surplus.contains(host.id()))));
         }
+    }
+
+    /** Waiting users have had their pick of the absent hosts. One that has an owner comes last. */
+    private void createTrial() {
+        if (clones.needsTrial()) {
+            hosts.values().stream()
+                    .filter(host -> isAbsent(host) && PoolRules.isEnabled(host))
+                    .min(Comparator.comparing(host -> rules.seats(host) == 0))
+                    .ifPresent(host -> begin(clones.createTrial(host)));
+        }
+    }
+
+    /** Creates a clone of the current version, if the pool may. */
+    boolean create(PowerCause cause) {
+        return start(host -> isAbsent(host) && rules.seats(host) > 0, cause);
+    }
+
+    /** Deletes a clone, if it is empty and nobody waits for it. */
+    boolean delete(Host host, PowerCause cause) {
+        if (awaited.contains(host.id()) || !rules.mayDelete(host)) {
+            return false;
+        }
+        free.remove(host.id());
+        begin(changes.begin(host, PowerAction.DELETE, cause));
+        return true;
+    }
+
+    private static boolean isAbsent(Host host) {
+        return host.powerState() == PowerState.ABSENT;
     }
 
     /** Whether users land on saturated or unhealthy hosts as a last resort, so that no queue asks for a start. */
     private boolean needsRelief() {
         return hosts.values().stream()
-                .anyMatch(host -> rules.isSaturated(host) || (failsOpen && isUnhealthy(host) && taken(host) > 0));
+                .anyMatch(host -> rules.isSaturated(host) || (failsOpen && isUnhealthy(host) && rules.taken(host) > 0));
     }
 
     /**
@@ -214,36 +272,11 @@ final class PoolPlan {
         }
     }
 
-    /** The open hosts that are left once the fullest ones have room for all sessions and for the next user. */
-    private SortedSet<HostId> surplus(int minimum, int spareSeats) {
-        List<Host> open = hosts.values().stream()
-                .filter(Host::isOpen)
-                .sorted(Comparator.comparing(HostOrder::isSuspect)
-                        .thenComparing(host -> !rules.runsAnyway(host))
-                        .thenComparingLong(host -> -taken(host))
-                        .thenComparing(host ->
-                                host.power().flatMap(HostPower::idleSince).isPresent()))
-                .toList();
-        long missingSeats = open.stream().mapToLong(this::taken).sum() + Math.max(1, spareSeats);
-        int missingHosts = minimum;
-        SortedSet<HostId> surplus = new TreeSet<>();
-        for (Host host : open) {
-            if (missingSeats <= 0 && missingHosts <= 0 && !rules.runsAnyway(host)) {
-                surplus.add(host.id());
-            }
-            missingSeats -= taken(host) + rules.seats(host);
-            missingHosts--;
-        }
-        return surplus;
-    }
-
-    private long taken(Host host) {
-        return view.seats(host.id()).taken();
-    }
-
     /** The empty hosts that the pool can do without. Starting ones replace none: they may fail. */
     private SortedSet<HostId> idle(int minimum, int spareSeats) {
-        List<Host> open = hosts.values().stream().filter(Host::isOpen).toList();
+        List<Host> open = hosts.values().stream()
+                .filter(host -> host.isOpen() && clones.isCurrent(host))
+                .toList();
         long spare = open.stream().mapToLong(this::free).sum();
         List<Host> candidates = open.stream()
                 .filter(host -> rules.mayStop(host) && !awaited.contains(host.id()))
@@ -271,7 +304,7 @@ final class PoolPlan {
         LogTime since = power.idleSince().orElse(now);
         return since.plus(policy.stopDelay()).isAfter(now)
                 ? host.with(power.withIdleSince(Optional.of(since)))
-                : changes.begin(host, PowerAction.STOP, PowerCause.IDLE);
+                : changes.begin(host, rules.whenIdle(host), PowerCause.IDLE);
     }
 
     private static Host needed(Host host) {
@@ -286,8 +319,17 @@ final class PoolPlan {
     }
 
     private void start(HostId id, PowerCause cause) {
-        startable.remove(id);
-        put(changes.begin(host(id), PowerAction.START, cause));
+        Host host = host(id);
+        begin(isAbsent(host) ? clones.create(host, cause) : changes.begin(host, PowerAction.START, cause));
+    }
+
+    /** Records a host that has got an order. */
+    private void begin(Host host) {
+        startable.remove(host.id());
+        put(host);
+        if (host.powerState() == PowerState.CREATING && !clones.mayCreate()) {
+            startable.removeIf(id -> isAbsent(host(id)));
+        }
     }
 
     private Optional<HostId> first(Collection<HostId> ids, Predicate<Host> isSuitable) {
@@ -301,7 +343,8 @@ final class PoolPlan {
         }
     }
 
-    private long free(Host host) {
+    /** Its seats that no user has or waits for. */
+    long free(Host host) {
         return free.getOrDefault(host.id(), 0L);
     }
 }

@@ -1,11 +1,13 @@
 package io.usher.core.decide.power;
 
+import io.usher.core.decide.clone.PoolClones;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.Pool;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.LoadCeiling;
 import io.usher.core.model.power.MachineUse;
@@ -24,13 +26,15 @@ final class PoolRules {
     private final BrokerView view;
     private final PowerChanges changes;
     private final DriverHistory drivers;
+    private final PoolClones clones;
     private final LogTime now;
     private final Pool pool;
     private final PowerPolicy policy;
     private final boolean isRevised;
     private final List<ScheduleBatch> batches;
 
-    PoolRules(BrokerView view, PowerChanges changes, DriverHistory drivers, LogTime now, Pool pool) {
+    PoolRules(BrokerView view, PowerChanges changes, DriverHistory drivers, PoolClones clones, LogTime now, Pool pool) {
+        this.clones = clones;
         this.view = view;
         this.changes = changes;
         this.drivers = drivers;
@@ -46,12 +50,18 @@ final class PoolRules {
                 .toList();
     }
 
-    /** Repeats a failed stop, resets a used host, and starts one after its reset or for a schedule. */
+    /**
+     * Repeats a failed stop, resets a used host, deletes a broken clone, and starts one after its reset or for a
+     * schedule.
+     */
     Host maintained(Host host) {
         HostPower power = PowerChanges.power(host);
         if (power.state() == PowerState.FAILED && power.stopRequested()) {
             PowerAction action = power.failure().orElseThrow().action();
             return mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
+        }
+        if (clones.isBroken(host) && mayDelete(host)) {
+            return changes.begin(host, PowerAction.DELETE, PowerCause.FAILURE);
         }
         boolean isOff = power.state() == PowerState.OFF && !host.isUp();
         if (isOff
@@ -60,14 +70,15 @@ final class PoolRules {
             return changes.begin(host, PowerAction.START, PowerCause.MAINTENANCE);
         }
         if (power.use() == MachineUse.RESET && isOff) {
-            boolean isWanted = power.cause() == PowerCause.ADMINISTRATOR || (!policy.autoscale() && isEnabled(host));
+            boolean isWanted = power.cause() == PowerCause.ADMINISTRATOR || (!policy.isAutomatic() && isEnabled(host));
             return isWanted ? changes.begin(host, PowerAction.START, power.cause()) : host;
         }
-        if (!policy.autoscale() && power.hasFailed(PowerAction.START) && mayStart(host) && !needsReset(host)) {
+        if (!policy.isAutomatic() && power.hasFailed(PowerAction.START) && mayStart(host) && !needsReset(host)) {
             return changes.begin(host, PowerAction.START, power.cause());
         }
-        return needsReset(host) && (isDown(host) || hasReported(host)) && mayTakeDown(host, PowerAction.RESET)
-                ? changes.begin(host, PowerAction.RESET, PowerCause.LOG_OFF)
+        PowerAction reset = host.isFromTemplate() ? PowerAction.DELETE : PowerAction.RESET;
+        return needsReset(host) && (isDown(host) || hasReported(host)) && mayTakeDown(host, reset)
+                ? changes.begin(host, reset, PowerCause.LOG_OFF)
                 : host;
     }
 
@@ -82,7 +93,7 @@ final class PoolRules {
     private boolean isManaged(Host host) {
         HostPower power = PowerChanges.power(host);
         boolean isStoppedByHand = power.state() == PowerState.OFF && power.cause() == PowerCause.ADMINISTRATOR;
-        return policy.autoscale() || (isRevised && policy.resetAfterLogOff() && !isStoppedByHand);
+        return policy.isAutomatic() || (isRevised && policy.resetAfterLogOff() && !isStoppedByHand);
     }
 
     /** The free seats that it has when it runs. */
@@ -132,7 +143,12 @@ final class PoolRules {
     }
 
     boolean mayStart(Host host) {
+        if (host.powerState() == PowerState.ABSENT) {
+            return isEnabled(host) && clones.mayCreate();
+        }
+        boolean isReleased = host.isPersonal() && !view.bindings().isInForce(pool, host.id());
         return isEnabled(host)
+                && !isReleased
                 && PowerChanges.isStartable(host)
                 && isManaged(host)
                 && !isPaused(host, PowerAction.START);
@@ -143,12 +159,30 @@ final class PoolRules {
         return host.power().isPresent()
                 && mayScaleDown(host)
                 && hasReported(host)
-                && mayTakeDown(host, PowerAction.STOP);
+                && host.cloned().stream().allMatch(clone -> clone.stage() == CloneStage.PROVEN)
+                && mayTakeDown(host, whenIdle(host));
+    }
+
+    PowerAction whenIdle(Host host) {
+        return clones.isDisposable(host) ? PowerAction.DELETE : PowerAction.STOP;
+    }
+
+    /** Whether it is a clone that is known to be empty. A lost one is not, unless it never worked. */
+    boolean mayDelete(Host host) {
+        boolean hasFailed = host.cloned()
+                .filter(clone -> clone.stage() == CloneStage.FAILED)
+                .isPresent();
+        boolean isSettled = switch (host.powerState()) {
+            case ON -> hasReported(host) || (hasFailed && !host.isUp());
+            case OFF, FAILED -> !host.isUp();
+            default -> false;
+        };
+        return isSettled && mayTakeDown(host, PowerAction.DELETE);
     }
 
     /** Even a pool that does not scale switches off what a schedule has switched on. */
     private boolean mayScaleDown(Host host) {
-        return policy.autoscale() || PowerChanges.power(host).cause() == PowerCause.MAINTENANCE;
+        return policy.isAutomatic() || PowerChanges.power(host).cause() == PowerCause.MAINTENANCE;
     }
 
     /** Whether it would keep running without any session. */
@@ -163,11 +197,24 @@ final class PoolRules {
         boolean isUnknown = isRevised && host.isUp() && !areLoginsKnown(host);
         boolean isInBatch = batches.stream().anyMatch(batch -> batch.hosts().contains(host.id()));
         return isEnabled(host)
-                && changes.isEmpty(host)
+                && (action == PowerAction.DELETE ? isEmptyClone(host) : changes.isEmpty(host))
                 && !isUnknown
-                && !(isInBatch && action == PowerAction.STOP)
+                && !(isInBatch && action != PowerAction.RESET)
                 && (policy.stopAgentless() || !PowerChanges.isAgentless(host))
                 && !isPaused(host, action);
+    }
+
+    /** A clone that does not come up will never confirm that the sessions that were given up have ended. */
+    private boolean isEmptyClone(Host host) {
+        boolean isBeyondRepair = clones.isBroken(host)
+                && !host.isUp()
+                && taken(host) == 0
+                && host.status().load().logins() == 0;
+        return clones.isDisposable(host) && (changes.isEmpty(host) || isBeyondRepair);
+    }
+
+    long taken(Host host) {
+        return view.seats(host.id()).taken();
     }
 
     /** They come with the first load report after a registration. */
@@ -189,10 +236,12 @@ final class PoolRules {
         return !isShortened || failure.shortestPauseEnds().isAfter(now);
     }
 
-    /** Whether it takes users, or is about to. */
+    /** Whether it takes users, or is about to. Nobody has to rely on a version that is on trial. */
     boolean isRunning(Host host) {
         return isEnabled(host)
-                && ((isRevised ? host.isOpen() : host.isReady()) || host.powerState() == PowerState.STARTING);
+                && !clones.isOnTrial(host)
+                && ((isRevised ? host.isOpen() : host.isReady())
+                        || host.powerState().isComingUp());
     }
 
     static boolean isEnabled(Host host) {

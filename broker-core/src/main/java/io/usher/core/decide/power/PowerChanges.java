@@ -1,17 +1,22 @@
 package io.usher.core.decide.power;
 
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.event.Event;
 import io.usher.core.event.HostChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.HostStatus;
+import io.usher.core.model.host.Load;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerFailure;
+import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
@@ -88,6 +93,10 @@ public final class PowerChanges {
     }
 
     Host begin(Host host, PowerAction action, PowerCause cause) {
+        if (action == PowerAction.DELETE && host.machine().isEmpty()) {
+            // No driver was permitted to create it.
+            return deleted(host);
+        }
         HostPower power = power(host);
         return host.with(
                 switch (action) {
@@ -97,7 +106,22 @@ public final class PowerChanges {
                         power.with(power.use() == MachineUse.RESET ? MachineUse.USED : power.use())
                                 .in(PowerState.STOPPING, cause, now, position);
                     case RESET -> power.with(MachineUse.USED).in(PowerState.RESETTING, cause, now, position);
+                    case DELETE -> power.in(PowerState.DELETING, cause, now, position);
+                    case CREATE -> throw new IllegalArgumentException("a clone needs a version of its pool's template");
                 });
+    }
+
+    /** The driver has confirmed that the clone exists. A permit that no other primary shares ends with the report. */
+    Host created(Host host) {
+        HostClone clone = host.cloned().orElseThrow();
+        Host exists = host.with(clone.withCreation(clone.creation().filter(PowerPermit::shared)));
+        return begin(exists, PowerAction.START, power(host).cause());
+    }
+
+    /** The clone is gone. Its successor inherits neither its lease nor its health. */
+    Host deleted(Host host) {
+        return host.withStatus(new HostStatus(HostState.LOST, now, Load.NONE, 0), position)
+                .with(HostPower.ABSENT.in(PowerState.ABSENT, power(host).cause(), now, position));
     }
 
     Host on(Host host) {
@@ -157,10 +181,12 @@ public final class PowerChanges {
             return host;
         }
         return switch (power.state()) {
-            case ON -> host;
+            case ON, ABSENT -> host;
+            case CREATING -> timedOut(host, PowerAction.CREATE);
             case STARTING -> host.isUp() ? on(host) : timedOut(host, PowerAction.START);
             // A user has logged on without asking a broker.
             case STOPPING, RESETTING -> isInUse(host) ? interrupted(host) : host;
+            case DELETING -> isInUse(host) || CloneRules.isClaimed(view, host) ? interrupted(host) : host;
             case OFF -> host.isUp() ? runsWhileOff(host) : host;
             case FAILED -> host.isUp() && !power.stopRequested() ? on(host) : host;
         };
@@ -174,12 +200,12 @@ public final class PowerChanges {
 
     private Host interrupted(Host host) {
         HostPower power = power(host);
-        return power.stopRequested()
-                ? failed(
-                        host,
-                        power.state() == PowerState.STOPPING ? PowerAction.STOP : PowerAction.RESET,
-                        "a user has logged on meanwhile")
-                : on(host);
+        PowerAction action = switch (power.state()) {
+            case STOPPING -> PowerAction.STOP;
+            case DELETING -> PowerAction.DELETE;
+            default -> PowerAction.RESET;
+        };
+        return power.stopRequested() ? failed(host, action, "a user has logged on meanwhile") : on(host);
     }
 
     /** The machine may be shutting down, or hold the files of its last user. */
@@ -196,18 +222,26 @@ public final class PowerChanges {
         if (action == PowerAction.STOP) {
             return stillRunning(host, action);
         }
-        String what = power.started() ? PowerFailure.NOT_REGISTERED : "the driver did not start it";
+        String verb = action == PowerAction.CREATE ? "create" : "start";
+        String what = power.started() ? PowerFailure.NOT_REGISTERED : "the driver did not " + verb + " it";
         return failed(host, action, what + " within " + timeout.toSeconds() + " s");
     }
 
     /** Whether a start can be ordered. The registration that ends it needs a host that is not up. */
     static boolean isStartable(Host host) {
         return host.power()
-                .filter(power -> !host.isUp()
-                        && !power.isGoingDown()
-                        && !power.stopRequested()
-                        && power.state() != PowerState.STARTING)
-                .isPresent();
+                        .filter(power -> !host.isUp()
+                                && !power.isGoingDown()
+                                && !power.stopRequested()
+                                && !power.state().isComingUp())
+                        .isPresent()
+                && canRegister(host);
+    }
+
+    /** A clone gets one chance to join. */
+    static boolean canRegister(Host host) {
+        return !host.isFromTemplate()
+                || host.cloned().filter(HostClone::hasJoined).isPresent();
     }
 
     PowerPolicy policy(Host host) {

@@ -8,20 +8,31 @@ import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.clone.CloneResults;
+import io.usher.core.decide.clone.CloneRules;
+import io.usher.core.decide.clone.PoolClones;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.HostSignIns;
+import io.usher.core.decide.common.Refusals;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
+import io.usher.core.event.SessionChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.power.PowerState;
+import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.session.EndReason;
+import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +89,10 @@ public final class PowerDecider {
     private Ruling control(Host host, PowerAction action) {
         PowerState state = host.powerState();
         boolean isUnderWay = switch (action) {
-            case START -> state == PowerState.STARTING || host.isReady();
-            case STOP -> state == PowerState.STOPPING || state == PowerState.OFF;
-            case RESET -> state == PowerState.RESETTING;
+            case START, CREATE -> state.isComingUp() || host.isReady();
+            case STOP -> state == PowerState.STOPPING || state == PowerState.OFF || state == PowerState.ABSENT;
+            case RESET, DELETE ->
+                state == PowerState.RESETTING || state == PowerState.DELETING || state == PowerState.ABSENT;
         };
         if (isUnderWay) {
             return Ruling.answer(new Answer.HostAnswer(host));
@@ -89,12 +101,39 @@ public final class PowerDecider {
             return busy(host);
         }
         if (action == PowerAction.START) {
-            return start(host);
+            return state == PowerState.ABSENT
+                    ? create(host)
+                    : refuseForClone(host, action).orElseGet(() -> start(host));
         }
+        PowerAction due = action == PowerAction.RESET && host.isFromTemplate() ? PowerAction.DELETE : action;
         return refuseInUse(host)
+                .or(() -> refuseForClone(host, due))
                 .or(() -> refuseAwaited(host))
                 .or(() -> refuseBelowMinimum(host))
-                .orElseGet(() -> changed(changes.begin(host, action, PowerCause.ADMINISTRATOR)));
+                .orElseGet(() -> changed(changes.begin(host, due, PowerCause.ADMINISTRATOR)));
+    }
+
+    private Ruling create(Host host) {
+        Pool pool = view.pool(host.pool()).orElseThrow();
+        PoolClones clones = new PoolClones(
+                view, context.position(), context.now(), new CloneResults(pool, List.copyOf(view.hostsOf(pool.id()))));
+        return clones.mayCreate()
+                ? changed(clones.create(host, PowerCause.ADMINISTRATOR))
+                : CloneRules.refuse(host, "the pool creates no machine now; 'usher pool get' shows why");
+    }
+
+    private Optional<Ruling> refuseForClone(Host host, PowerAction action) {
+        if (action != PowerAction.DELETE) {
+            return PowerChanges.canRegister(host)
+                    ? Optional.empty()
+                    : Optional.of(CloneRules.refuse(host, "its machine has not joined; 'usher host reset' deletes it"));
+        }
+        if (CloneRules.isRestored(view, host)) {
+            return Optional.of(CloneRules.refuse(host, "the site was restored; run 'usher pool resume' first"));
+        }
+        return CloneRules.hasOwner(view, host)
+                ? Optional.of(CloneRules.refuse(host, "it has an owner; run 'usher binding delete' first"))
+                : Optional.empty();
     }
 
     /** After a failed stop, an administrator's start says that the machine will not shut down any more. */
@@ -136,6 +175,10 @@ public final class PowerDecider {
         if (!power.isGoingDown() || power.dueAction(context.now()).isEmpty()) {
             return stale(host);
         }
+        if (power.state() == PowerState.DELETING
+                && (CloneRules.isRestored(view, host) || CloneRules.isClaimed(view, host))) {
+            return stale(host);
+        }
         LogTime expires = context.now().plus(limit);
         // Even after the earlier one has expired, its holder's report may arrive and must not end this one.
         PowerPermit permit = power.permit()
@@ -155,7 +198,16 @@ public final class PowerDecider {
             return stale(host);
         }
         if (failure.isPresent()) {
-            return changed(changes.failed(host, action.get(), failure.get()));
+            return failure.get().equals(PowerFailure.GONE) && isReplaceable(host)
+                    ? deleted(host)
+                    : changed(changes.failed(host, action.get(), failure.get()));
+        }
+        if (action.get() == PowerAction.CREATE) {
+            return host.machine().isPresent() ? changed(changes.created(host)) : stale(host);
+        }
+        if (action.get() == PowerAction.DELETE) {
+            // A late call cannot hit the next machine, which has another id and mark.
+            return deleted(host);
         }
         if (action.get() == PowerAction.START) {
             return changed(host.with(power.withStarted(true)));
@@ -170,6 +222,32 @@ public final class PowerDecider {
             events.addAll(HostSignIns.endByLoss(view, host));
         }
         return new Ruling(new Answer.HostAnswer(off), events);
+    }
+
+    /** The loss of a personal desktop needs an administrator, and that of a new clone counts against its template. */
+    private boolean isReplaceable(Host host) {
+        return !CloneRules.isKept(view, host)
+                && host.cloned()
+                        .filter(clone -> clone.stage() != CloneStage.NEW && !clone.mayBeCreated(context.now()))
+                        .isPresent();
+    }
+
+    /** Its enrollment is forgotten, so that a rotation of the CA does not wait for it. */
+    private Ruling deleted(Host host) {
+        List<Event> events = new ArrayList<>();
+        for (Session session : view.sessionsOn(host.id())) {
+            Session ended =
+                    session.with(session.status().ended(EndReason.HOST_REMOVED, context.now()), context.position());
+            events.add(new Event.SessionChanged(ended, SessionChange.ENDED));
+        }
+        Host absent = changes.deleted(host);
+        events.add(PowerChanges.event(absent));
+        events.addAll(host.isUp() ? HostSignIns.endByLoss(view, host) : List.of());
+        view.security()
+                .enrollments()
+                .of(JoinPurpose.HOST, host.id().value())
+                .forEach(enrollment -> events.add(new Event.EnrollmentForgotten(enrollment)));
+        return new Ruling(new Answer.HostAnswer(absent), events);
     }
 
     private Ruling markOff(Host host) {
@@ -195,12 +273,7 @@ public final class PowerDecider {
         if (host.flatMap(known -> known.settings().machine()).equals(machine)) {
             return Optional.empty();
         }
-        return host.flatMap(this::refuseToRelease)
-                .or(() -> machine.flatMap(wanted -> view.hosts().stream()
-                        .filter(other -> other.settings().machine().equals(machine))
-                        .findFirst()
-                        .map(other ->
-                                Ruling.refuse(RefusalReason.MACHINE_IN_USE, "machine", wanted, "host", other.id()))));
+        return host.flatMap(this::refuseToRelease).or(() -> Refusals.machineInUse(view, machine, other -> true));
     }
 
     private static Ruling changed(Host host) {

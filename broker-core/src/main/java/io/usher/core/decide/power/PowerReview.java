@@ -5,6 +5,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.decide.assignment.Demand;
 import io.usher.core.decide.assignment.QueueExit;
+import io.usher.core.decide.clone.CloneRecords;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
@@ -27,6 +28,7 @@ public final class PowerReview {
 
     private final BrokerView view;
     private final LogTime now;
+    private final CloneRecords records;
     private final SortedMap<PoolId, PoolPlan> plans = new TreeMap<>();
     private final SortedMap<QueueEntryId, HostId> awaited = new TreeMap<>();
     private final List<Event.QueueLeft> failedWaits = new ArrayList<>();
@@ -34,6 +36,7 @@ public final class PowerReview {
     PowerReview(BrokerView view, LogPosition position, LogTime now) {
         this.view = view;
         this.now = now;
+        records = new CloneRecords(view, position, now);
         PowerChanges changes = new PowerChanges(view, position, now);
         DriverHistory drivers = new DriverHistory();
         view.hosts().stream()
@@ -41,8 +44,10 @@ public final class PowerReview {
                 .map(changes::advanced)
                 .forEach(drivers::add);
         for (Pool pool : view.pools()) {
-            if (view.hostsOf(pool.id()).stream().anyMatch(host -> host.power().isPresent())) {
-                plans.put(pool.id(), new PoolPlan(view, changes, drivers, now, pool));
+            if (pool.settings().powerPolicy().template().isPresent()
+                    || view.hostsOf(pool.id()).stream()
+                            .anyMatch(host -> host.power().isPresent())) {
+                plans.put(pool.id(), new PoolPlan(view, changes, drivers, position, now, pool));
             }
         }
         if (!plans.isEmpty()) {
@@ -65,6 +70,7 @@ public final class PowerReview {
         plans.forEach((pool, plan) -> {
             plan.scale(localTime(pool, review));
             plan.events().forEach(events::add);
+            events.addAll(records.adjust(view.pool(pool).orElseThrow(), plan.hosts()));
         });
         events.addAll(QueueExit.of(view, failedWaits));
         return events;

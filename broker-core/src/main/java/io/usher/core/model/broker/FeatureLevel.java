@@ -77,6 +77,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** The certificate of the shared address has the portal's name. All brokers must issue the same one. */
     public static final FeatureLevel PORTAL_NAME = new FeatureLevel(6);
 
+    /** Pools create their hosts from a template. */
+    public static final FeatureLevel TEMPLATES = new FeatureLevel(6);
+
     /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
     private static final int HIGHEST = 6;
 

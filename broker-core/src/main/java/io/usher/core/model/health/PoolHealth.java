@@ -43,7 +43,7 @@ public record PoolHealth(int healthy, int unhealthy, int startable) {
      * probably share a cause, such as a file server or a faulty check, and that must not close the pool.
      */
     public boolean failsOpen(PoolSettings settings) {
-        boolean awaitsMachine = settings.powerPolicy().autoscale() && startable > 0 && unhealthy < COMMON_CAUSE;
+        boolean awaitsMachine = settings.powerPolicy().isAutomatic() && startable > 0 && unhealthy < COMMON_CAUSE;
         return unhealthy > healthy && !awaitsMachine;
     }
 }

@@ -5,7 +5,10 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.health.HealthState;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.CloneIdentity;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerState;
 import java.util.Optional;
@@ -18,7 +21,7 @@ import java.util.Optional;
  * @param changed position of the latest change other than load; serves as the etag
  * @param closedFrom logon control before a schedule closed it; empty where none has, or an administrator has changed it
  *     since
- * @param power present exactly if it has a machine
+ * @param power present exactly if it has a machine, or its pool creates one for it
  * @param trust the identity of an agentless host, once one was recorded
  */
 public record Host(
@@ -33,7 +36,8 @@ public record Host(
         @AddedLater(level = 5) Optional<HostTrust> trust) {
 
     public Host {
-        if (power.isPresent() != settings.machine().isPresent()) {
+        if (power.isPresent() != settings.machine().isPresent()
+                && power.filter(HostPower::isFromTemplate).isEmpty()) {
             power = settings.machine().map(machine -> HostPower.INITIAL);
         }
     }
@@ -126,6 +130,29 @@ public record Host(
                         known.use() != MachineUse.USED || known.idleSince().isPresent())
                 .map(known -> with(known.with(MachineUse.USED).withIdleSince(Optional.empty())))
                 .orElse(this);
+    }
+
+    public Host with(HostClone clone) {
+        return with(power.orElseThrow().with(clone));
+    }
+
+    /** The machine that an administrator has set, or that its pool has created. */
+    public Optional<Machine> machine() {
+        return settings.machine().or(() -> cloned().flatMap(HostClone::identity).map(CloneIdentity::machine));
+    }
+
+    public Optional<HostClone> cloned() {
+        return power.flatMap(HostPower::cloned);
+    }
+
+    /** See {@link HostPower#isFromTemplate()}. */
+    public boolean isFromTemplate() {
+        return power.isPresent() && power.get().isFromTemplate();
+    }
+
+    /** See {@link HostPower#isPersonal()}. */
+    public boolean isPersonal() {
+        return power.isPresent() && power.get().isPersonal();
     }
 
     /** ON for a host without a machine. */

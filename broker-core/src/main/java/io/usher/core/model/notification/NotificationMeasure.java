@@ -3,6 +3,7 @@ package io.usher.core.model.notification;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.PowerState;
 
 /** The measure of a notification rule, for one pool or for the whole site. */
@@ -22,7 +23,7 @@ public enum NotificationMeasure {
     DOWN_GATEWAYS,
     /** Running gateways with a certificate that is about to expire. */
     EXPIRING_GATEWAYS,
-    /** Hosts whose machine failed to start, stop or reset. */
+    /** Hosts whose machine failed to start, stop or reset, and failed clones. */
     FAILED_HOSTS,
     /** Running hosts on which logons fail. */
     UNHEALTHY_HOSTS;
@@ -30,8 +31,16 @@ public enum NotificationMeasure {
     /** Whether this measure counts the host. */
     public boolean counts(Host host) {
         return (this == LOST_HOSTS && host.isLost())
-                || (this == FAILED_HOSTS && host.powerState() == PowerState.FAILED)
+                || (this == FAILED_HOSTS && hasFailed(host))
                 || (this == UNHEALTHY_HOSTS && host.isReady() && host.health().needsAttention());
+    }
+
+    private static boolean hasFailed(Host host) {
+        return host.powerState() == PowerState.FAILED
+                || (host.isReady()
+                        && host.cloned()
+                                .filter(clone -> clone.stage() == CloneStage.FAILED)
+                                .isPresent());
     }
 
     public boolean countsHosts() {

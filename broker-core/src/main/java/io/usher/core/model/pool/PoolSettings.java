@@ -56,6 +56,16 @@ public record PoolSettings(
         requireMinOpenHosts(minOpenHosts);
         routes = Route.requireRoutes(routes);
         power = power.filter(policy -> !policy.equals(PowerPolicy.DEFAULTS));
+        power.ifPresent(policy ->
+                requireKeptDesktops(policy.template().isPresent(), policy.resetAfterLogOff(), dedication.isOn()));
+    }
+
+    /** Throws if the settings would delete personal desktops. */
+    public static void requireKeptDesktops(boolean hasTemplate, boolean resets, boolean isDedicated) {
+        if (hasTemplate && resets && isDedicated) {
+            throw new IllegalArgumentException("personal desktops from a template are kept; turn off either dedication"
+                    + " or the reset after log-off");
+        }
     }
 
     /** Settings of a pool with the default power policy. */
@@ -150,13 +160,16 @@ public record PoolSettings(
 
     /** Before feature level 5, a pool that scales packs its sessions so that hosts can empty. */
     public BalancingMethod methodInEffect(FeatureLevel level) {
-        return powerPolicy().autoscale() && !level.covers(FeatureLevel.REVISED_POWER)
+        return powerPolicy().isAutomatic() && !level.covers(FeatureLevel.REVISED_POWER)
                 ? BalancingMethod.DEPTH_FIRST
                 : method;
     }
 
     /** The feature level that a site must have for them. */
     public FeatureLevel needs() {
+        if (powerPolicy().maxMachines() > 0) {
+            return FeatureLevel.TEMPLATES;
+        }
         if (sessions.idleTimeout().isPresent()) {
             return FeatureLevel.IDLE_TIMEOUT;
         }

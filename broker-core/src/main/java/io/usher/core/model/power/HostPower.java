@@ -16,6 +16,7 @@ import java.util.Optional;
  *     any time, so the host gets no user
  * @param failure kept until that action succeeds
  * @param idleSince since when its pool has not needed it
+ * @param cloned present while the host has a machine from its pool's template
  * @param surplus whether the other hosts of its pool would suffice. It then gets users last, so that it can empty
  */
 public record HostPower(
@@ -29,7 +30,8 @@ public record HostPower(
         boolean stopRequested,
         Optional<PowerFailure> failure,
         Optional<LogTime> idleSince,
-        @AddedLater(level = 5) boolean surplus) {
+        @AddedLater(level = 5) boolean surplus,
+        @AddedLater(level = 6) Optional<HostClone> cloned) {
 
     /** The power of a machine that was just given to a host. */
     public static final HostPower INITIAL = new HostPower(
@@ -43,7 +45,12 @@ public record HostPower(
             false,
             Optional.empty(),
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
+
+    /** The power of a host whose pool has not created a machine for it. */
+    public static final HostPower ABSENT =
+            INITIAL.with(MachineUse.CLEAN).in(PowerState.ABSENT, PowerCause.TEMPLATE, LogTime.ZERO, LogPosition.NONE);
 
     /**
      * The action that the primary has to carry out now. A stop or a reset that several brokers were permitted is
@@ -57,7 +64,9 @@ public record HostPower(
             case STARTING -> Optional.of(PowerAction.START);
             case STOPPING -> Optional.of(PowerAction.STOP);
             case RESETTING -> Optional.of(PowerAction.RESET);
-            case ON, OFF, FAILED -> Optional.empty();
+            case CREATING -> Optional.of(PowerAction.CREATE);
+            case DELETING -> cloned.filter(clone -> !clone.mayBeCreated(now)).map(clone -> PowerAction.DELETE);
+            case ON, OFF, FAILED, ABSENT -> Optional.empty();
         };
     }
 
@@ -71,9 +80,28 @@ public record HostPower(
         return isGoingDown() || stopRequested;
     }
 
-    /** Whether it is being stopped or reset. */
+    /** Whether it is being stopped, reset or deleted. */
     public boolean isGoingDown() {
-        return state == PowerState.STOPPING || state == PowerState.RESETTING;
+        return state == PowerState.STOPPING || state == PowerState.RESETTING || state == PowerState.DELETING;
+    }
+
+    /** Whether the host's pool creates and deletes its machines. */
+    public boolean isFromTemplate() {
+        return state == PowerState.ABSENT || cloned.isPresent();
+    }
+
+    /** Whether it is a personal desktop that was used. No other user gets it, and only an administrator deletes it. */
+    public boolean isPersonal() {
+        return use == MachineUse.USED && cloned.filter(HostClone::personal).isPresent();
+    }
+
+    /** The power in a restored site. A clone may have had users since, and an order to delete it is not current. */
+    public HostPower restored() {
+        if (cloned.isEmpty()) {
+            return this;
+        }
+        return (state == PowerState.DELETING ? in(state, PowerCause.EXTERNAL, since, order) : this)
+                .with(MachineUse.USED);
     }
 
     /** Whether the pause after a failure of the action is still running. */
@@ -90,7 +118,7 @@ public record HostPower(
     public HostPower in(PowerState next, PowerCause why, LogTime now, LogPosition position) {
         Optional<PowerPermit> valid = permit.filter(given -> given.expires().isAfter(now));
         return new HostPower(
-                next, now, position, why, false, use, valid, stopRequested, failure, Optional.empty(), false);
+                next, now, position, why, false, use, valid, stopRequested, failure, Optional.empty(), false, cloned);
     }
 
     /** Begins the state FAILED. */
@@ -108,40 +136,82 @@ public record HostPower(
                 stopRequested,
                 Optional.of(latest),
                 Optional.empty(),
-                false);
+                false,
+                cloned);
     }
 
     /** Forgets failures of the action. */
     public HostPower succeeded(PowerAction action) {
         Optional<PowerFailure> other = failure.filter(latest -> latest.action() != action);
         return new HostPower(
-                state, since, order, cause, started, use, permit, stopRequested, other, idleSince, surplus);
+                state, since, order, cause, started, use, permit, stopRequested, other, idleSince, surplus, cloned);
     }
 
     public HostPower withStarted(boolean done) {
-        return new HostPower(state, since, order, cause, done, use, permit, stopRequested, failure, idleSince, surplus);
+        return new HostPower(
+                state, since, order, cause, done, use, permit, stopRequested, failure, idleSince, surplus, cloned);
     }
 
     public HostPower with(MachineUse newUse) {
         return new HostPower(
-                state, since, order, cause, started, newUse, permit, stopRequested, failure, idleSince, surplus);
+                state,
+                since,
+                order,
+                cause,
+                started,
+                newUse,
+                permit,
+                stopRequested,
+                failure,
+                idleSince,
+                surplus,
+                cloned);
     }
 
     public HostPower withPermit(Optional<PowerPermit> newPermit) {
         return new HostPower(
-                state, since, order, cause, started, use, newPermit, stopRequested, failure, idleSince, surplus);
+                state,
+                since,
+                order,
+                cause,
+                started,
+                use,
+                newPermit,
+                stopRequested,
+                failure,
+                idleSince,
+                surplus,
+                cloned);
     }
 
     public HostPower withStopRequested(boolean requested) {
-        return new HostPower(state, since, order, cause, started, use, permit, requested, failure, idleSince, surplus);
+        return new HostPower(
+                state, since, order, cause, started, use, permit, requested, failure, idleSince, surplus, cloned);
     }
 
     public HostPower withIdleSince(Optional<LogTime> time) {
-        return new HostPower(state, since, order, cause, started, use, permit, stopRequested, failure, time, surplus);
+        return new HostPower(
+                state, since, order, cause, started, use, permit, stopRequested, failure, time, surplus, cloned);
     }
 
     public HostPower withSurplus(boolean isSurplus) {
         return new HostPower(
-                state, since, order, cause, started, use, permit, stopRequested, failure, idleSince, isSurplus);
+                state, since, order, cause, started, use, permit, stopRequested, failure, idleSince, isSurplus, cloned);
+    }
+
+    public HostPower with(HostClone clone) {
+        return new HostPower(
+                state,
+                since,
+                order,
+                cause,
+                started,
+                use,
+                permit,
+                stopRequested,
+                failure,
+                idleSince,
+                surplus,
+                Optional.of(clone));
     }
 }

@@ -17,5 +17,9 @@ public enum PowerCause {
     /** Its pool resets hosts after log-off. */
     LOG_OFF,
     /** A rolling schedule needed it. */
-    MAINTENANCE
+    MAINTENANCE,
+    /** The template of its pool, or the maximum of machines, has changed. */
+    TEMPLATE,
+    /** It was a clone that had failed. */
+    FAILURE
 }

@@ -19,6 +19,9 @@ public record PowerFailure(PowerAction action, String reason, LogTime time, int 
     /** How the reason begins if the machine was started, but its agent stayed silent. */
     public static final String NOT_REGISTERED = "the host did not register";
 
+    /** The reason if a driver has found that a clone is gone. */
+    public static final String GONE = "the machine no longer exists";
+
     static final int MAX_COUNT = 1_000_000;
 
     private static final int MAX_DOUBLINGS = 6;

@@ -13,5 +13,16 @@ public enum PowerState {
     /** It is to be switched off and returned to its snapshot. */
     RESETTING,
     /** The latest action failed; the machine may be on or off. */
-    FAILED
+    FAILED,
+    /** The host has no machine until its pool creates one from its template. */
+    ABSENT,
+    /** Its clone is to be created, and then started. */
+    CREATING,
+    /** Its clone is to be deleted. */
+    DELETING;
+
+    /** Whether it is on its way to ON. */
+    public boolean isComingUp() {
+        return this == STARTING || this == CREATING;
+    }
 }

@@ -5,6 +5,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.Reply;
+import io.usher.core.command.ResumePool;
 import io.usher.core.command.SetLogTime;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.event.AccountsLinked;
@@ -27,6 +28,9 @@ import io.usher.core.model.host.Action;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.notification.NotificationRule;
+import io.usher.core.model.pool.Pool;
+import io.usher.core.model.power.Machine;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Icon;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.session.Session;
@@ -48,7 +52,7 @@ public final class AuditWriter {
     private static final int MAX_TEXT = 200;
 
     /** Fields that change with every change carry no information. */
-    private static final List<String> FOLLOWING = List.of("changed", "created", "configured", "begins");
+    private static final List<String> FOLLOWING = List.of("changed", "created", "configured", "begins", "versions");
 
     /** Larger former values are not kept, so their change cannot be reverted. */
     private static final int MAX_FORMER = 4_096;
@@ -75,6 +79,9 @@ public final class AuditWriter {
         if (command instanceof SetLogTime set) {
             long step = set.time().epochMillis() - context.now().epochMillis();
             writer.add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
+        }
+        if (command instanceof ResumePool resume) {
+            writer.add("pools/" + resume.id(), "resumed", "", "true");
         }
         if (command instanceof MoveHost move) {
             String pool =
@@ -120,7 +127,7 @@ public final class AuditWriter {
         } else if (event instanceof Event.BrokerChanged e) {
             differ("brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
         } else if (event instanceof Event.PoolChanged e) {
-            differ("pools/" + e.pool().id(), before.pool(e.pool().id()), Optional.of(e.pool()));
+            take(e.pool());
         } else if (event instanceof Event.PoolDeleted e) {
             differ("pools/" + e.pool(), before.pool(e.pool()), Optional.empty());
         } else if (event instanceof Event.ResourceChanged e) {
@@ -193,6 +200,21 @@ public final class AuditWriter {
         } else {
             takeOfHosts(event);
         }
+    }
+
+    /** The power settings are one field, whose text is cut off before the template. */
+    private void take(Pool pool) {
+        String name = "pools/" + pool.id();
+        Optional<Pool> known = before.pool(pool.id());
+        PowerPolicy was = known.map(old -> old.settings().powerPolicy()).orElse(PowerPolicy.DEFAULTS);
+        PowerPolicy is = pool.settings().powerPolicy();
+        add(
+                name,
+                "template",
+                was.template().map(Machine::value).orElse(""),
+                is.template().map(Machine::value).orElse(""));
+        add(name, "maxMachines", Integer.toString(was.maxMachines()), Integer.toString(is.maxMachines()));
+        differ(name, known, Optional.of(pool));
     }
 
     private void take(Rotation rotation) {

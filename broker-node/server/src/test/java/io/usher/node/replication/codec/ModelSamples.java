@@ -166,7 +166,8 @@ final class ModelSamples {
                     new DedicationPolicy(DedicationMode.DEVICE, Optional.of(Duration.ofMillis(86_400_001))),
                     ROUTES),
             at(11, 2),
-            Optional.of(new SeatCost(1_250, 640, List.of(new CounterCost("disk", 100_000)))));
+            Optional.of(new SeatCost(1_250, 640, List.of(new CounterCost("disk", 100_000)))),
+            Optional.empty());
 
     static final HostBinding BINDING = new HostBinding(
             new HostId("h7"),

@@ -8,12 +8,18 @@ import io.usher.core.command.CreatePool;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.command.UpdateHost;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.Machine;
+import io.usher.core.model.power.PowerAction;
 import io.usher.proto.internal.v1.HostRecord;
+import io.usher.proto.internal.v1.PoolRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -51,5 +57,23 @@ class PowerCodecTest {
 
         assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
         assertThat(report.needs()).isEqualTo(FeatureLevel.REVISED_POWER);
+    }
+
+    @Test
+    void keepsTemplatesAndTheirVersionsAndOutOfOlderLogs() {
+        PoolSettings settings =
+                PoolSettings.DEFAULTS.with(PowerSamples.POLICY.withTemplate(Optional.of(new Machine("kvm:one")), 40));
+        Pool created = new Pool(new PoolId("lab"), "", settings, new LogPosition(7, 1));
+        Pool pool = created.with(created.rollout()
+                .succeeded(1)
+                .towards(Optional.of(new Machine("kvm:two")))
+                .succeeded(2)
+                .towards(Optional.of(new Machine("kvm:three")))
+                .failed(3, PowerAction.CREATE, "no space", new LogTime(1_000))
+                .withRestored(true));
+        RecordCodec<Pool> codec = new RecordCodec<>(Pool.class, PoolRecord.getDescriptor(), "a pool");
+
+        assertThat(codec.decode(codec.encode(pool).newCodedInput())).isEqualTo(pool);
+        assertThat(settings.needs()).isEqualTo(FeatureLevel.TEMPLATES);
     }
 }

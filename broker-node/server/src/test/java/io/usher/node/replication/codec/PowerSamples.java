@@ -2,15 +2,22 @@ package io.usher.node.replication.codec;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.EnrollClone;
 import io.usher.core.command.MarkHostOff;
+import io.usher.core.command.PermitClone;
 import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.ReportPower;
+import io.usher.core.command.ResumePool;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.CloneIdentity;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.Holiday;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
@@ -48,6 +55,19 @@ final class PowerSamples {
 
     static final HostSettings SETTINGS = HostSettings.DEFAULTS.withMachine(Optional.of(new Machine("kvm:vm1")));
 
+    private static final CloneIdentity IDENTITY =
+            new CloneIdentity(new Machine("kvm:h1-0badc0de"), "0badc0de-0000-4000-8000-000000000001");
+
+    private static final HostClone CLONE = new HostClone(
+            2,
+            new Machine("kvm:image"),
+            CloneStage.PROVEN,
+            true,
+            Optional.of(IDENTITY),
+            List.of("a".repeat(64), "b".repeat(64)),
+            Optional.of("c".repeat(64)),
+            Optional.of(new PowerPermit(new LogTime(5_000), true)));
+
     static final HostPower POWER = new HostPower(
             PowerState.FAILED,
             new LogTime(1_000),
@@ -59,13 +79,17 @@ final class PowerSamples {
             true,
             Optional.of(new PowerFailure(PowerAction.STOP, "no answer", new LogTime(3_000), 2)),
             Optional.of(new LogTime(4_000)),
-            true);
+            true,
+            Optional.of(CLONE));
 
     static final List<Command> COMMANDS = List.of(
             new ControlHostPower(ID, PowerAction.RESET),
             new PermitPowerCall(ID, ORDER, Duration.ofMillis(30_001)),
             new ReportPower(ID, ORDER, Optional.of("no answer")),
             new MarkHostOff(ID, ORDER),
+            new PermitClone(ID, ORDER, IDENTITY, "a".repeat(64), Duration.ofMillis(30_001)),
+            new EnrollClone(ID, "a".repeat(64), "c".repeat(64)),
+            new ResumePool(new PoolId("lab")),
             new ReviewPower(List.of(new UtcOffset("America/Lima", -18_000))));
 
     private PowerSamples() {}

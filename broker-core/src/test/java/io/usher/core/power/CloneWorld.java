@@ -1,0 +1,276 @@
+package io.usher.core.power;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.EndSession;
+import io.usher.core.command.ExpireQueue;
+import io.usher.core.command.MarkHostLost;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.security.UserName;
+import io.usher.core.model.session.SessionState;
+import io.usher.core.state.StateImage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** One random history of pools with templates. The machines judge it: see {@link Hypervisor} and {@link Guest}. */
+final class CloneWorld {
+    static final String NOT_CONVERGED = "has not converged";
+
+    private static final List<String> POOLS = List.of("clean", "own", "shared");
+    private static final List<String> TEMPLATES = List.of("one", "two", Hypervisor.BROKEN);
+    private static final int MAX = 3;
+
+    private final Farm farm = new Farm();
+    private final Hypervisor hypervisor = farm.hypervisor();
+    private final List<CloneCall> calls = new ArrayList<>();
+    private final List<CloneCall> stalled = new ArrayList<>();
+    private final Random random;
+    private final CloneCall.Bug bugOfPrimary;
+    private final Consumer<Farm> bugOfCore;
+    private StateImage backup;
+    private boolean isRestored;
+
+    CloneWorld(long seed, CloneCall.Bug bugOfPrimary, Consumer<Farm> bugOfCore) {
+        this.bugOfPrimary = bugOfPrimary;
+        this.bugOfCore = bugOfCore;
+        random = new Random(seed);
+        String power = "stopDelay=" + random.nextInt(5) + "s startTimeout=" + (20 + random.nextInt(300))
+                + "s spareSeats=" + random.nextInt(2) + " minHosts=" + random.nextInt(4) / 3;
+        farm.templatePool("clean", MAX, "", power + " resetAfterLogOff=true")
+                .templatePool("own", MAX, "dedicated=USER", power)
+                .templatePool("shared", MAX, "maxSessions=2", power)
+                .review();
+        backup = farm.view().image();
+    }
+
+    Farm run(int steps) {
+        for (int step = 0; step < steps; step++) {
+            List<Host> hosts = List.copyOf(farm.view().hosts());
+            if (hosts.isEmpty()) {
+                administer(any(POOLS));
+                farm.review();
+            } else {
+                step(any(hosts));
+            }
+            bugOfCore.accept(farm);
+            check();
+        }
+        return farm;
+    }
+
+    /** Until its administrator has looked, a restored site does not know the machines that are newer than it. */
+    private void check() {
+        if (!isRestored) {
+            assertThat(hypervisor.unknown()).as(Hypervisor.LEAKED).isEmpty();
+        }
+    }
+
+    private void checkMaximum() {
+        POOLS.forEach(pool -> assertThat(hypervisor.count(new PoolId(pool)))
+                .as(Hypervisor.TOO_MANY)
+                .isLessThanOrEqualTo(MAX));
+    }
+
+    private void step(Host host) {
+        Optional<Guest> guest = hypervisor.guests().stream()
+                .filter(known -> known.id.equals(host.id()))
+                .findFirst();
+        switch (random.nextInt(20)) {
+            case 0, 1 -> farm.review();
+            case 2, 3, 4, 5 -> CloneCall.due(farm, host.id(), bugOfPrimary).ifPresent(calls::add);
+            case 6, 7, 8, 9, 10, 11 -> callDriver();
+            case 12, 13, 14, 15 -> guest.ifPresent(Guest::speak);
+            case 16 -> farm.arrive();
+            case 17, 18 -> people(host, guest);
+            default -> troubles(host, guest);
+        }
+    }
+
+    /** The newest calls are mostly the quickest, and some stall for long, so that they are overtaken. */
+    private void callDriver() {
+        if (!stalled.isEmpty() && random.nextInt(40) == 0) {
+            calls.add(stalled.remove(random.nextInt(stalled.size())));
+        }
+        if (calls.isEmpty()) {
+            return;
+        }
+        int index = random.nextInt(8) == 0 ? random.nextInt(calls.size()) : calls.size() - 1;
+        if (random.nextInt(20) == 0) {
+            stalled.add(calls.remove(index));
+        } else if (calls.get(index).step(random)) {
+            calls.remove(index);
+        }
+        checkMaximum();
+    }
+
+    private void people(Host host, Optional<Guest> guest) {
+        switch (random.nextInt(20)) {
+            case 0, 1, 2, 3, 4, 5, 6 ->
+                farm.tell("AssignSession user=u" + random.nextInt(3) + " resource=" + any(POOLS)
+                        + (random.nextBoolean() ? " mayWait=60s" : ""));
+            case 7, 8, 9, 10, 11, 12 -> guest.ifPresent(Guest::logOffAll);
+            case 13 -> guest.ifPresent(Guest::disconnectAll);
+            case 14 -> farm.tell("DeleteBinding host=" + host.id());
+            case 15 ->
+                farm.tell("ControlHostLogons host=" + host.id() + " control="
+                        + (random.nextInt(6) == 0 ? "DRAIN" : "ENABLED"));
+            case 16 -> farm.apply(new ControlHostPower(host.id(), PowerAction.START));
+            case 17 -> {
+                // With a stop or a reset of a silent host, an administrator vouches that nobody uses it.
+                if (guest.filter(Guest::hasUnseenLogin).isEmpty()) {
+                    if (random.nextBoolean()) {
+                        hypervisor.reset(host);
+                    } else {
+                        farm.apply(new ControlHostPower(host.id(), PowerAction.STOP));
+                    }
+                }
+            }
+            default -> administer(host.pool().value());
+        }
+    }
+
+    private void administer(String pool) {
+        switch (random.nextInt(8)) {
+            case 0, 1 -> farm.setTemplate(pool, Optional.of(any(TEMPLATES)), random.nextInt(4) == 0 ? 1 : MAX);
+            case 2 -> farm.setTemplate(pool, Optional.of("one").filter(kept -> random.nextInt(3) > 0), MAX);
+            case 3 -> backup = farm.view().image();
+            case 4 -> {
+                if (random.nextInt(4) == 0) {
+                    restore();
+                }
+            }
+            default -> resume();
+        }
+    }
+
+    /**
+     * The old site's brokers are dead, and so are their calls. Agents reach the new one before any power is changed.
+     */
+    private void restore() {
+        calls.clear();
+        stalled.clear();
+        farm.restore(backup);
+        isRestored = true;
+        for (Host host : List.copyOf(farm.view().hosts())) {
+            farm.apply(new MarkHostLost(host.id(), host.incarnation(), Duration.ofMinutes(1)));
+        }
+        hypervisor.guests().forEach(guest -> {
+            guest.logOffAll();
+            guest.speak();
+        });
+        // The backup does not know who has got which desktop since, so its bindings need an administrator's check.
+        List.copyOf(farm.view().bindings().all()).forEach(binding -> farm.tell("DeleteBinding host=" + binding.host()));
+    }
+
+    private void resume() {
+        hypervisor.deleteUnknown();
+        POOLS.forEach(pool -> farm.accept("ResumePool id=" + pool));
+        isRestored = false;
+    }
+
+    private void troubles(Host host, Optional<Guest> guest) {
+        switch (random.nextInt(24)) {
+            case 0 -> guest.ifPresent(Guest::crash);
+            case 1 -> guest.ifPresent(Guest::powerOn);
+            case 2, 3 -> guest.ifPresent(Guest::fallSilent);
+            case 4, 5 -> hypervisor.vanish(host, random.nextBoolean());
+            // After the permit for a stop, nothing could protect a login.
+            case 6, 9, 10 ->
+                guest.filter(known -> known.isRunning() && host.isUp())
+                        .filter(known -> !host.power().orElseThrow().stopRequested()
+                                && !host.power().orElseThrow().mayBeStopped(farm.now()))
+                        .ifPresent(Guest::logInBySsh);
+            case 7, 8 -> farm.after(Duration.ofSeconds(random.nextInt(300))).tell("ExpireQueue limit=100");
+            default -> farm.after(Duration.ofMillis(random.nextInt(3_000)));
+        }
+    }
+
+    /**
+     * Once faults end and the template works, every seat can be had, and afterwards only spare machines of the current
+     * version remain. An administrator is needed only after a restore, and for personal desktops.
+     */
+    void recover() {
+        calls.clear();
+        stalled.clear();
+        if (isRestored) {
+            resume();
+        }
+        for (String pool : POOLS) {
+            farm.setTemplate(pool, Optional.of("two"), MAX);
+            farm.accept("ControlPoolLogons pool=" + pool + " control=ENABLED");
+        }
+        pass(8, Duration.ofMinutes(20), this::deletePersonalDesktops);
+        List<String> users = POOLS.stream()
+                .flatMap(pool -> IntStream.range(0, pool.equals("shared") ? 2 * MAX : MAX)
+                        .mapToObj(seat -> pool + "-" + seat))
+                .toList();
+        pass(
+                40,
+                Duration.ofSeconds(15),
+                () -> users.stream()
+                        .filter(user -> !isServed(user))
+                        .forEach(user -> farm.click(user, user.replaceFirst("-.*", ""))));
+        assertThat(users).as("%s: %s", NOT_CONVERGED, states()).allMatch(this::isServed);
+        pass(6, Duration.ofMinutes(5), () -> hypervisor.guests().forEach(Guest::logOffAll));
+        assertThat(hypervisor.count(new PoolId("own"))).as("personal desktops").isEqualTo(MAX);
+        assertThat(farm.view().hosts().stream()
+                        .filter(host -> !host.isPersonal())
+                        .flatMap(host -> host.cloned().stream()))
+                .as("%s: %s", NOT_CONVERGED, states())
+                .hasSizeLessThanOrEqualTo(2)
+                .allMatch(clone -> clone.template().id().equals("two"));
+    }
+
+    private void deletePersonalDesktops() {
+        hypervisor.guests().forEach(Guest::logOffAll);
+        for (Host host : List.copyOf(farm.view().hostsOf(new PoolId("own")))) {
+            farm.tell("DeleteBinding host=" + host.id());
+            if (host.isPersonal()) {
+                List.copyOf(farm.view().sessionsOn(host.id()))
+                        .forEach(session -> farm.apply(new EndSession(session.id())));
+                hypervisor.reset(farm.host(host.id().value()));
+            }
+        }
+    }
+
+    private List<String> states() {
+        return farm.view().hosts().stream()
+                .map(host -> "\n" + host.id() + " " + host.status().state() + " "
+                        + farm.view().seats(host.id()) + " "
+                        + host.status().load().logins() + " logins " + host.power())
+                .toList();
+    }
+
+    private boolean isServed(String user) {
+        return farm.view().sessionsOf(new UserName(user)).stream()
+                .anyMatch(session -> session.state() == SessionState.ACTIVE);
+    }
+
+    private void pass(int rounds, Duration each, Runnable users) {
+        for (int round = 0; round < rounds; round++) {
+            farm.after(each).apply(new ExpireQueue(100));
+            for (Host host : List.copyOf(farm.view().hosts())) {
+                if (hypervisor.guestOf(host).filter(Guest::isRunning).isEmpty()) {
+                    farm.apply(new MarkHostLost(host.id(), host.incarnation(), Duration.ofMinutes(1)));
+                }
+            }
+            users.run();
+            farm.settle().arrive();
+            bugOfCore.accept(farm);
+            check();
+            checkMaximum();
+        }
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
