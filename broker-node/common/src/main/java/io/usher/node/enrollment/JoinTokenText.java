@@ -25,7 +25,7 @@ import java.util.Locale;
  * @param site id of the site
  * @param brokers API addresses of some of its brokers, 1 to {@link #MAX_BROKERS}
  * @param authoritySha256 SHA-256 of the certificate of the site's CA, in DER
- * @param name of the token, joinTokens/{joinToken}
+ * @param name of the token, joinTokens/{joinToken}, or hosts/{host} for a clone
  * @param secret is in no text but {@link #text()}
  */
 public record JoinTokenText(
@@ -50,6 +50,18 @@ public record JoinTokenText(
             throw new IllegalArgumentException(
                     "a token must name 1 to " + MAX_BROKERS + " brokers, found " + brokers.size());
         }
+    }
+
+    /** The token of a clone, which is named after its host. */
+    public static JoinTokenText ofClone(
+            String site, List<Address> brokers, byte[] authority, String host, byte[] secret) {
+        return new JoinTokenText(
+                Purpose.PURPOSE_HOST,
+                site,
+                brokers,
+                ByteString.copyFrom(authority),
+                "hosts/" + host,
+                ByteString.copyFrom(secret));
     }
 
     /** Returns the line to copy. */

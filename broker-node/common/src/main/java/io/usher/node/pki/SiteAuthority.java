@@ -37,6 +37,9 @@ public final class SiteAuthority {
     /** Units that say what a certificate is for; no group of a person may have such a name. */
     public static final List<String> RESERVED_UNITS = List.of(BROKERS, AGENTS, GATEWAYS, PORTALS, USERS);
 
+    /** With the UUID of a clone, a further unit in the certificate of its agent. */
+    public static final String CLONE_PREFIX = "clone-";
+
     static final Duration OWN_VALIDITY = Duration.ofDays(3_650);
 
     /** The lifetime of the certificates of brokers, hosts and gateways. */

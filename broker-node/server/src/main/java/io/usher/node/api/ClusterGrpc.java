@@ -227,7 +227,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setPeerAddress(facts.peerAddress())
                     .setVersion(facts.version())
                     .setBuildCommit(BuildVersion.commit())
-                    .addAllPowerDrivers(calls.settings().powerDrivers())
+                    .addAllPowerDrivers(calls.settings().powerDriverNames())
                     .setGroup(facts.raftGroup())
                     .setHighestFeatureLevel(FeatureLevel.highest().value())
                     .setClockTime(Timestamps.fromMillis(System.currentTimeMillis()))

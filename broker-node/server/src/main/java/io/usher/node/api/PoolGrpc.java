@@ -11,6 +11,7 @@ import io.usher.core.command.CreatePool;
 import io.usher.core.command.DeletePool;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.command.ResumePool;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
@@ -28,8 +29,12 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.PoolMapping;
 import io.usher.node.api.mapping.Times;
+import io.usher.node.api.power.PowerCalls;
+import io.usher.node.api.power.TemplateChecks;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
+import io.usher.proto.v1.CheckTemplateRequest;
+import io.usher.proto.v1.CheckTemplateResponse;
 import io.usher.proto.v1.ControlPoolLogonsRequest;
 import io.usher.proto.v1.ControlPoolLogonsResponse;
 import io.usher.proto.v1.CreatePoolRequest;
@@ -44,6 +49,8 @@ import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PoolServiceGrpc;
+import io.usher.proto.v1.ResumePoolRequest;
+import io.usher.proto.v1.ResumePoolResponse;
 import io.usher.proto.v1.UpdatePoolRequest;
 import io.usher.proto.v1.UpdatePoolResponse;
 import io.usher.proto.v1.UsageHour;
@@ -55,15 +62,20 @@ import java.util.function.Supplier;
 public final class PoolGrpc extends PoolServiceGrpc.PoolServiceImplBase {
 
     private final Calls calls;
+    private final TemplateChecks templates;
 
     public PoolGrpc(Calls calls) {
         this.calls = calls;
+        this.templates = new TemplateChecks(calls);
     }
 
     @Override
     public void createPool(CreatePoolRequest request, StreamObserver<CreatePoolResponse> observer) {
         calls.answer(request, observer, call -> {
-            CreatePool command = PoolMapping.toCommand(request);
+            CreatePool valid = PoolMapping.toCommand(request);
+            FieldChecks checks = new FieldChecks();
+            PowerCalls.checkDriver(checks, request.getPool(), calls);
+            CreatePool command = checks.result(() -> valid);
             return call.submit(command, request.getRequestId())
                     .thenApply(committed -> CreatePoolResponse.newBuilder()
                             .setHeader(call.header(committed))
@@ -142,6 +154,9 @@ public final class PoolGrpc extends PoolServiceGrpc.PoolServiceImplBase {
                     checks.check("pool.name", () -> Names.pool(request.getPool().getName()));
             Supplier<Update.Request<Pool>> requested =
                     Update.Request.of(checks, request.getPool(), request.getUpdateMask());
+            if (checks.passed() && requested.get().mask().names("template")) {
+                PowerCalls.checkDriver(checks, request.getPool(), calls);
+            }
             return checks.result(
                             () -> Update.run(call, new PoolKind(id.get()), requested.get(), request.getRequestId()))
                     .thenApply(updated -> UpdatePoolResponse.newBuilder()
@@ -163,6 +178,25 @@ public final class PoolGrpc extends PoolServiceGrpc.PoolServiceImplBase {
                                     .setChangedHostCount(((LogonsControlled) committed.reply()).hosts())
                                     .setUserCount(affected.value().users())
                                     .build()));
+        });
+    }
+
+    @Override
+    public void checkTemplate(CheckTemplateRequest request, StreamObserver<CheckTemplateResponse> observer) {
+        calls.answer(observer, call -> templates.check(call, request));
+    }
+
+    @Override
+    public void resumePool(ResumePoolRequest request, StreamObserver<ResumePoolResponse> observer) {
+        calls.answer(request, observer, call -> {
+            PoolId id = new FieldChecks()
+                    .checkRequestId(request.getRequestId())
+                    .required("name", () -> Names.pool(request.getName()));
+            return call.submit(new ResumePool(id), request.getRequestId())
+                    .thenApply(committed -> ResumePoolResponse.newBuilder()
+                            .setHeader(call.header(committed))
+                            .setPool(PoolMapping.toProto(((PoolAnswer) committed.reply()).pool()))
+                            .build());
         });
     }
 

@@ -14,6 +14,7 @@ import io.usher.node.peer.GrpcPeerLink;
 import io.usher.node.peer.GrpcPingLink;
 import io.usher.node.peer.JoinLink;
 import io.usher.node.peer.PeerChannels;
+import io.usher.node.pki.TlsDirectory;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
@@ -178,6 +179,7 @@ public final class BrokerNode implements AutoCloseable {
                 new SiteId(config.siteId()),
                 new PingSchedule(config.pingInterval()),
                 config.drivers(),
+                config.security().tlsDirectory().map(TlsDirectory::new),
                 timing);
     }
 

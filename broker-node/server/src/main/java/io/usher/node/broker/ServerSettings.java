@@ -9,7 +9,6 @@ import io.usher.node.broker.config.PeerBroker;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
 import io.usher.node.oidc.OidcSettings;
-import io.usher.node.power.DriverSettings;
 import io.usher.node.replication.BatchSettings;
 import io.usher.node.replication.ElectionSettings;
 import io.usher.node.replication.Peer;
@@ -117,6 +116,6 @@ public record ServerSettings(
                 config.limits().defaultDeadline(),
                 config.limits().longestDeadline(),
                 ApiSettings.DEFAULTS.progressInterval(),
-                config.drivers().stream().map(DriverSettings::name).toList());
+                config.drivers());
     }
 }

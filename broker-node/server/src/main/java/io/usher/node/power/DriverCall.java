@@ -30,7 +30,7 @@ public record DriverCall(String machine, String host, long deadlineNanos) {
     }
 
     /** The time that is left, in whole milliseconds and never zero. */
-    Duration remaining() throws DriverException {
+    public Duration remaining() throws DriverException {
         long millis = Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis();
         if (millis <= 0) {
             throw DriverException.timedOut();

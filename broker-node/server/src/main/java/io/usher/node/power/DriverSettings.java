@@ -1,6 +1,8 @@
 package io.usher.node.power;
 
 import io.usher.node.config.Address;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +31,36 @@ public record DriverSettings(String name, Kind kind, Duration timeout, int concu
 
         @Override
         public PowerDriver driver() {
-            return new LibvirtDriver(List.of(VIRSH, "--quiet", "--connect", uri), snapshot);
+            return new LibvirtDriver(command(), snapshot);
+        }
+
+        /** virsh with its connection options. */
+        public List<String> command() {
+            return List.of(VIRSH, "--quiet", "--connect", uri);
         }
 
         @Override
         public Optional<String> program() {
             return Optional.of(VIRSH);
+        }
+    }
+
+    /**
+     * The virtual machines of a Proxmox VE cluster.
+     *
+     * @param tokenFile holds the API token; read for each call, so that it can be replaced
+     * @param ca empty to trust the system's CAs
+     * @param pool the Proxmox pool that receives clones
+     */
+    public record Proxmox(URI url, Path tokenFile, Optional<Path> ca, String pool, String snapshot) implements Kind {
+        @Override
+        public PowerDriver driver() {
+            return new ProxmoxDriver(new ProxmoxApi(this), snapshot);
+        }
+
+        @Override
+        public Optional<String> program() {
+            return Optional.empty();
         }
     }
 

@@ -3,7 +3,7 @@ package io.usher.node.power;
 import java.util.List;
 
 /** Controls libvirt domains through virsh: a library's native code could hang or crash the broker. */
-final class LibvirtDriver implements PowerDriver {
+public final class LibvirtDriver implements PowerDriver {
 
     private static final String SHUT_OFF = "shut off";
     private static final String CRASHED = "crashed";
@@ -55,7 +55,8 @@ final class LibvirtDriver implements PowerDriver {
 
     @Override
     public void reset(DriverCall call) throws DriverException, InterruptedException {
-        if (virsh.run(call, "snapshot-list", "--domain", domain(call), "--name").isEmpty()) {
+        if (virsh.run(call, "snapshot-list", "--domain", domain(call.machine()), "--name")
+                .isEmpty()) {
             List<LibvirtOverlay> overlays = LibvirtOverlay.ofDomain(virsh, call, snapshot);
             discardMemory(call);
             for (LibvirtOverlay overlay : overlays) {
@@ -63,7 +64,8 @@ final class LibvirtDriver implements PowerDriver {
             }
         } else {
             discardMemory(call);
-            virsh.run(call, "snapshot-revert", "--domain", domain(call), "--snapshotname", snapshot, "--force");
+            virsh.run(
+                    call, "snapshot-revert", "--domain", domain(call.machine()), "--snapshotname", snapshot, "--force");
             // The snapshot of a running domain is restored as running.
             destroy(call);
         }
@@ -82,14 +84,14 @@ final class LibvirtDriver implements PowerDriver {
     }
 
     private String run(String verb, DriverCall call) throws DriverException, InterruptedException {
-        return virsh.run(call, verb, "--domain", domain(call));
+        return virsh.run(call, verb, "--domain", domain(call.machine()));
     }
 
     /** virsh looks a number up as the id of a running domain first, and that may be any domain. */
-    private static String domain(DriverCall call) throws DriverException {
-        if (call.machine().chars().allMatch(Character::isDigit)) {
+    public static String domain(String name) throws DriverException {
+        if (name.chars().allMatch(Character::isDigit)) {
             throw new DriverException("virsh takes a number for a domain's id; name the machine by its UUID");
         }
-        return call.machine();
+        return name;
     }
 }

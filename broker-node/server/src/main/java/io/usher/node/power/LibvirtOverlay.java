@@ -11,9 +11,10 @@ import org.slf4j.LoggerFactory;
  * A disk that is reset by replacing it with an empty qcow2 overlay: libvirt 9 has no snapshots of UEFI guests.
  *
  * @param pool the storage pool of both files
+ * @param path of the overlay; its name in the pool is enough to create it
  * @param base path of the image that the overlay is backed by
  */
-record LibvirtOverlay(String pool, String path, String base) {
+public record LibvirtOverlay(String pool, String path, String base) {
     /** The type, device, target and source of a block device, up to the next one. */
     private static final Pattern DEVICE =
             Pattern.compile("(\\S+) +(\\S+) +\\S+ +(.+?)(?= +\\S+ +(?:disk|cdrom|floppy|lun) |$)");
@@ -56,6 +57,12 @@ record LibvirtOverlay(String pool, String path, String base) {
             // An interrupted reset has deleted it already. If it is still there, creating it fails.
             LOG.info("the overlay of machine {} was not deleted: {}", call.machine(), e.getMessage());
         }
+        create(virsh, call, "qcow2");
+    }
+
+    /** Creates it empty. */
+    public void create(DriverProgram virsh, DriverCall call, String baseFormat)
+            throws DriverException, InterruptedException {
         String name = path.substring(path.lastIndexOf('/') + 1);
         // With the capacity 0, it gets that of its base.
         virsh.run(
@@ -66,6 +73,6 @@ record LibvirtOverlay(String pool, String path, String base) {
                 "--capacity=0",
                 "--format=qcow2",
                 "--backing-vol=" + base,
-                "--backing-vol-format=qcow2");
+                "--backing-vol-format=" + baseFormat);
     }
 }

@@ -4,27 +4,24 @@ import com.google.common.base.Ascii;
 import io.usher.core.command.Command;
 import io.usher.core.command.MarkHostOff;
 import io.usher.core.command.PermitPowerCall;
-import io.usher.core.command.Refusal;
 import io.usher.core.command.ReportPower;
 import io.usher.core.model.power.PowerFailure;
 import io.usher.node.power.DriverCall;
 import io.usher.node.power.DriverException;
+import io.usher.node.power.PowerDriver;
 import io.usher.node.power.PowerDriver.State;
 import io.usher.node.primary.PowerReconciler.Driver;
 import io.usher.node.primary.PowerTask.Goal;
-import io.usher.node.replication.Committed;
-import io.usher.node.replication.Deadline;
 import io.usher.node.replication.PrimaryTerm;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out one {@link PowerTask} in steps, each of which takes at most twice the driver's timeout, and reports the
- * result. A stop or a reset is called only under a permit from the log, and is done only when the driver says that the
- * machine is off. Steps run one at a time, on any thread.
+ * Carries out one {@link PowerTask} in steps, each of which takes a few calls of the driver, and reports the result. A
+ * stop or a reset is called only under a permit from the log, and is done only when the driver says that the machine is
+ * off. Steps run one at a time, on any thread.
  */
 final class PowerJob {
 
@@ -42,16 +39,17 @@ final class PowerJob {
     /** A call can fail because the machine has just changed state, or because another call holds a lock. */
     static final int MAX_ERRORS = 3;
 
-    private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
     private static final Logger LOG = LoggerFactory.getLogger(PowerJob.class);
 
     private final PowerTask task;
     private final Optional<Driver> configured;
     private final PrimaryTerm term;
     private final NanoClock clock;
+    private final CallPermit permit;
+    private final CloneWork cloning;
+    private final long created;
 
     private long nextStep;
-    private long permitEnds;
     private Optional<Long> firstRequest = Optional.empty();
     private long lastRequest;
     private int errors;
@@ -59,13 +57,15 @@ final class PowerJob {
     private Optional<Command> report = Optional.empty();
 
     /** @param configured empty if this broker does not have the machine's driver */
-    PowerJob(PowerTask task, Optional<Driver> configured, PrimaryTerm term, NanoClock clock) {
+    PowerJob(PowerTask task, Optional<Driver> configured, PrimaryTerm term, NanoClock clock, CloneSeeds seeds) {
         this.task = task;
         this.configured = configured;
         this.term = term;
         this.clock = clock;
         this.nextStep = clock.nanoTime();
-        this.permitEnds = nextStep;
+        this.created = nextStep;
+        this.permit = new CallPermit(term, clock);
+        this.cloning = new CloneWork(task, permit, seeds);
     }
 
     PowerTask task() {
@@ -92,7 +92,7 @@ final class PowerJob {
                 advance();
             }
             if (report.isPresent()) {
-                commit(report.get());
+                CallPermit.commit(term, report.get());
             }
         } finally {
             nextStep = clock.nanoTime() + (task.goal() == Goal.PROBE ? PROBE_INTERVAL : POLL).toNanos();
@@ -103,8 +103,8 @@ final class PowerJob {
     private void probe() throws InterruptedException {
         try {
             Driver driver = driver();
-            if (driver.calls().state(call(driver)) != State.ON) {
-                commit(new MarkHostOff(task.host(), task.order()));
+            if (machine(driver).state(call(driver)) != State.ON) {
+                CallPermit.commit(term, new MarkHostOff(task.host(), task.order()));
             }
         } catch (DriverException e) {
             LOG.info("unknown whether lost host {} is off: {}", task.host(), e.getMessage());
@@ -118,6 +118,8 @@ final class PowerJob {
             if (task.goal() == Goal.START) {
                 start(driver);
                 conclude(Optional.empty());
+            } else if (task.goal() == Goal.CREATE || task.goal() == Goal.DELETE) {
+                createOrDelete(driver);
             } else if (driver.calls().canSwitchOff()) {
                 switchOff(driver);
             } else {
@@ -125,14 +127,26 @@ final class PowerJob {
                 conclude(Optional.of("driver " + task.machine().driver() + " can only start machines"));
             }
         } catch (DriverException e) {
-            errors++;
-            boolean isHopeless =
-                    configured.map(driver -> hasPassed(driver.timeout(), begun)).orElse(true);
-            if (isHopeless || errors >= MAX_ERRORS) {
+            boolean isTimeout = configured
+                    .filter(driver -> hasPassed(driver.timeout(), begun))
+                    .isPresent();
+            // Copying a disk may take longer than a call, so the pool's start timeout ends a creation.
+            boolean mayGoOn = isTimeout && task.goal() == Goal.CREATE;
+            errors += mayGoOn ? 0 : 1;
+            if (configured.isEmpty() || (isTimeout && !mayGoOn) || errors >= MAX_ERRORS) {
                 conclude(Optional.of(String.valueOf(e.getMessage())));
             } else {
                 LOG.info("the driver of host {} failed; trying again: {}", task.host(), e.getMessage());
             }
+        }
+    }
+
+    private void createOrDelete(Driver driver) throws DriverException, InterruptedException {
+        if (task.goal() == Goal.CREATE ? cloning.create(driver) : cloning.delete(driver)) {
+            conclude(Optional.empty());
+        } else if (task.goal() == Goal.DELETE && hasPassed(SHUTDOWN_LIMIT, created)) {
+            conclude(Optional.of("the machine is still locked, or hidden from the driver, after "
+                    + SHUTDOWN_LIMIT.toMinutes() + " minutes"));
         }
     }
 
@@ -141,9 +155,9 @@ final class PowerJob {
         LOG.info("starting machine {} of host {}", task.machine(), task.host());
         DriverCall call = call(driver);
         try {
-            driver.calls().start(call);
+            machine(driver).start(call);
         } catch (DriverException e) {
-            if (driver.calls().state(call) != State.ON) {
+            if (machine(driver).state(call) != State.ON) {
                 throw e;
             }
             LOG.info("machine {} is on although the call failed: {}", task.machine(), e.getMessage());
@@ -154,7 +168,7 @@ final class PowerJob {
     private void stop(Driver driver, DriverCall call) throws InterruptedException {
         LOG.info("stopping machine {} of host {}", task.machine(), task.host());
         try {
-            driver.calls().stop(call);
+            machine(driver).stop(call);
             stopError = Optional.empty();
         } catch (DriverException e) {
             stopError = Optional.of(String.valueOf(e.getMessage()));
@@ -164,18 +178,17 @@ final class PowerJob {
     private void switchOff(Driver driver) throws DriverException, InterruptedException {
         boolean isRequestDue =
                 firstRequest.isEmpty() || (task.goal() == Goal.STOP && hasPassed(REPEAT_STOP, lastRequest));
-        if (isRequestDue && !isPermitted(driver) && !obtainPermit(driver)) {
+        if (isRequestDue && !permit.covers(driver.timeout()) && !obtainPermit(driver)) {
             return;
         }
         DriverCall call = call(driver);
-        // Checked after the call's deadline was set, so that a pause of this broker in between cannot extend it.
-        if (isRequestDue && isPermitted(driver)) {
+        if (isRequestDue && permit.covers(driver.timeout())) {
             request(driver, call);
         }
         if (firstRequest.isEmpty()) {
             return;
         }
-        State state = driver.calls().state(call(driver));
+        State state = machine(driver).state(call(driver));
         errors = 0;
         if (state == State.OFF) {
             conclude(Optional.empty());
@@ -192,26 +205,15 @@ final class PowerJob {
             stop(driver, call);
         } else {
             LOG.info("resetting machine {} of host {}", task.machine(), task.host());
-            driver.calls().reset(call);
+            machine(driver).reset(call);
         }
         lastRequest = clock.nanoTime();
         firstRequest = Optional.of(firstRequest.orElse(lastRequest));
     }
 
-    private boolean isPermitted(Driver driver) {
-        return term.isCurrent()
-                && permitEnds - clock.nanoTime() >= driver.timeout().toNanos();
-    }
-
-    /** Long enough for the commit and for a call that begins in the first half. Most machines need only one. */
     private boolean obtainPermit(Driver driver) throws InterruptedException {
-        Duration limit = driver.timeout().multipliedBy(2);
-        long asked = clock.nanoTime();
-        boolean isGranted = commit(new PermitPowerCall(task.host(), task.order(), limit));
-        if (isGranted) {
-            permitEnds = asked + limit.toNanos();
-        }
-        return isGranted;
+        return permit.obtain(driver.timeout(), limit -> new PermitPowerCall(task.host(), task.order(), limit))
+                .isPresent();
     }
 
     private void conclude(Optional<String> failure) {
@@ -222,31 +224,19 @@ final class PowerJob {
                 failure.map(reason -> Ascii.truncate(reason, PowerFailure.MAX_REASON, "..."))));
     }
 
-    /** Returns whether the command is known to have been carried out. */
-    private boolean commit(Command command) throws InterruptedException {
-        try {
-            Committed committed = term.propose(command, Deadline.after(PROPOSAL_TIME))
-                    .toCompletableFuture()
-                    .get();
-            return !(committed.reply() instanceof Refusal);
-        } catch (ExecutionException e) {
-            LOG.debug("{} was not committed; a later step tries again", command, e);
-            return false;
-        }
-    }
-
     private Driver driver() throws DriverException {
         return configured.orElseThrow(() -> new DriverException(
                 "the primary broker has no driver " + task.machine().driver() + "; add it to power.drivers"));
     }
 
+    private PowerDriver machine(Driver driver) throws DriverException {
+        return task.identity().isPresent()
+                ? cloning.guarded(driver, task.identity().get())
+                : driver.calls();
+    }
+
     private DriverCall call(Driver driver) throws DriverException {
-        try {
-            return DriverCall.within(
-                    driver.timeout(), task.machine().id(), task.host().value());
-        } catch (IllegalArgumentException e) {
-            throw new DriverException(String.valueOf(e.getMessage()));
-        }
+        return driver.call(task.machine(), task.host());
     }
 
     private boolean hasPassed(Duration time, long since) {

@@ -2,10 +2,14 @@ package io.usher.node.primary;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.power.Machine;
 import io.usher.core.state.BrokerView;
+import io.usher.node.power.DriverCall;
+import io.usher.node.power.DriverException;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.power.PowerDriver;
+import io.usher.node.power.clone.CloneDriver;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.PrimaryTerm;
@@ -43,9 +47,26 @@ final class PowerReconciler {
      * @param timeout of each call
      * @param concurrency maximum number of steps at a time
      */
-    record Driver(PowerDriver calls, Duration timeout, int concurrency) {
+    record Driver(PowerDriver calls, Optional<CloneDriver> clones, Duration timeout, int concurrency) {
         static Driver of(DriverSettings settings) {
-            return new Driver(settings.kind().driver(), settings.timeout(), settings.concurrency());
+            return new Driver(
+                    settings.kind().driver(),
+                    CloneDriver.of(settings.kind()),
+                    settings.timeout(),
+                    settings.concurrency());
+        }
+
+        CloneDriver cloning() throws DriverException {
+            return clones.orElseThrow(() -> new DriverException("this kind of driver cannot create machines"));
+        }
+
+        /** A call whose time begins now. */
+        DriverCall call(Machine machine, HostId host) throws DriverException {
+            try {
+                return DriverCall.within(timeout, machine.id(), host.value());
+            } catch (IllegalArgumentException e) {
+                throw new DriverException(String.valueOf(e.getMessage()));
+            }
         }
     }
 
@@ -53,13 +74,16 @@ final class PowerReconciler {
     private final ReplicatedBroker broker;
     private final NanoClock clock;
     private final Map<String, Driver> drivers;
+    private final CloneSeeds seeds;
 
     private final Map<PowerTask, PowerJob> jobs = new LinkedHashMap<>();
     private final Map<PowerTask, Thread> running = new HashMap<>();
     private boolean ended;
 
     /** @param drivers by name */
-    PowerReconciler(PrimaryTerm term, ReplicatedBroker broker, NanoClock clock, Map<String, Driver> drivers) {
+    PowerReconciler(
+            PrimaryTerm term, ReplicatedBroker broker, NanoClock clock, Map<String, Driver> drivers, CloneSeeds seeds) {
+        this.seeds = seeds;
         this.term = term;
         this.broker = broker;
         this.clock = clock;
@@ -99,7 +123,7 @@ final class PowerReconciler {
     private synchronized void update(List<PowerTask> due) {
         jobs.keySet().retainAll(Set.copyOf(due));
         for (PowerTask task : due) {
-            jobs.computeIfAbsent(task, added -> new PowerJob(added, driver(added), term, clock));
+            jobs.computeIfAbsent(task, added -> new PowerJob(added, driver(added), term, clock, seeds));
         }
         dispatch();
     }
@@ -131,11 +155,10 @@ final class PowerReconciler {
 
     /** A call for an order that was replaced is left to finish: half of a reset is worse than a whole one. */
     private boolean hasRoom(PowerTask task) {
-        List<Machine> busy = running.keySet().stream()
-                .map(PowerTask::machine)
-                .filter(machine -> machine.driver().equals(task.machine().driver()))
+        List<PowerTask> busy = running.keySet().stream()
+                .filter(other -> other.machine().driver().equals(task.machine().driver()))
                 .toList();
-        return !busy.contains(task.machine())
+        return busy.stream().noneMatch(task::conflictsWith)
                 && busy.size() < driver(task).map(Driver::concurrency).orElse(1);
     }
 

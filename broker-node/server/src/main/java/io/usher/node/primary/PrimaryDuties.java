@@ -7,6 +7,7 @@ import io.usher.core.forecast.DueScaling;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.pki.TlsDirectory;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.process.AlignedTimer;
 import io.usher.node.replication.Deadline;
@@ -75,6 +76,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     private final NanoClock clock;
     private final OutageWatch outages;
     private final Map<String, PowerReconciler.Driver> drivers;
+    private final CloneSeeds seeds;
     private volatile Optional<TermTasks> tasks = Optional.empty();
 
     /**
@@ -83,6 +85,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
      * @param self this broker
      * @param site id of the site, to found it if it is new
      * @param schedule how often agents ping
+     * @param tls has the site's CA, which clones must recognize
      */
     public PrimaryDuties(
             ReplicatedBroker broker,
@@ -90,6 +93,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
             SiteId site,
             PingSchedule schedule,
             List<DriverSettings> drivers,
+            Optional<TlsDirectory> tls,
             Timing timing) {
         this.broker = broker;
         this.self = self;
@@ -98,6 +102,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         this.timer = timing.timer();
         this.clock = timing.nanoTime()::getAsLong;
         this.drivers = drivers.stream().collect(Collectors.toMap(DriverSettings::name, PowerReconciler.Driver::of));
+        this.seeds = new CloneSeeds(site, tls);
         this.outages = new OutageWatch(clock);
     }
 
@@ -117,7 +122,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         Reviewer notifications = new Reviewer(term, broker, DueNotifications::of);
         Reviewer gateways = new Reviewer(term, broker, new OverdueGateways(clock));
         Reviewer demand = new Reviewer(term, broker, (view, now) -> DuePower.of(view, now, zone -> offset(zone, now)));
-        PowerReconciler power = new PowerReconciler(term, broker, clock, drivers);
+        PowerReconciler power = new PowerReconciler(term, broker, clock, drivers, seeds);
         SiteFounder founder = new SiteFounder(term, broker, site);
         List<Future<?>> timers = List.of(
                 repeat("leadership", lead::tick, LEAD_TICK),

@@ -97,6 +97,7 @@ class ValidateOnlyTest {
             Map.entry("EndOwnSession", "it changes no setting; staff try it with RequestActions"),
             Map.entry("CheckHost", "it changes nothing"),
             Map.entry("TestSiteConfig", "it changes nothing"),
+            Map.entry("CheckTemplate", "it changes nothing"),
             Map.entry("ReportHostIdentity", "it reports what is so"),
             Map.entry("ReportLogon", "it reports what has happened already"),
             Map.entry("StartShadow", "it changes nothing, and is only put on record"),
@@ -171,6 +172,7 @@ class ValidateOnlyTest {
 
     private void changeWhatNeedsTheHighestLevel() {
         api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+        change("ResumePool", "name: 'pools/office'");
         change("UpdateSecuritySettings", "security_settings { strict: true }");
         change("UpdateBranding", "branding { title: 'Example' }");
         change("UpdateSiteConfig", "changes { key: 'windows.domain' values: 'CORP' }");

@@ -11,6 +11,7 @@ import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.power.Machine;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 /** The real core with drivers that obey, hang, fail or lie. Time passes only when a test says so. */
 class PowerReconcilerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final CloneSeeds SEEDS = new CloneSeeds(new SiteId("test"), Optional.empty());
 
     private final SiteFixture site = new SiteFixture();
     private final FakeHypervisor kvm = new FakeHypervisor();
@@ -45,12 +47,12 @@ class PowerReconcilerTest {
     private final PowerDriver wakeOnLan = new DriverSettings.WakeOnLan(new Address("127.0.0.1", 9)).driver();
     private final Map<String, Driver> drivers = Map.of(
             "kvm",
-            new Driver(kvm, TIMEOUT, 2),
+            new Driver(kvm, Optional.empty(), TIMEOUT, 2),
             "other",
-            new Driver(other, TIMEOUT, 2),
+            new Driver(other, Optional.empty(), TIMEOUT, 2),
             "pcs",
-            new Driver(wakeOnLan, TIMEOUT, 2));
-    private final PowerReconciler power = new PowerReconciler(site.term, site.broker, site.clock(), drivers);
+            new Driver(wakeOnLan, Optional.empty(), TIMEOUT, 2));
+    private final PowerReconciler power = new PowerReconciler(site.term, site.broker, site.clock(), drivers, SEEDS);
 
     @BeforeEach
     void allowPower() {
@@ -352,7 +354,8 @@ class PowerReconcilerTest {
         assertThat(kvm.calls).containsExactly("stop h1");
 
         kvm.behave(operation -> true);
-        PowerReconciler next = new PowerReconciler(new LocalTerm(site.broker), site.broker, site.clock(), drivers);
+        PowerReconciler next =
+                new PowerReconciler(new LocalTerm(site.broker), site.broker, site.clock(), drivers, SEEDS);
         next.tick();
         until(next::isIdle);
         assertThat(kvm.calls).containsExactly("stop h1", "stop h1");

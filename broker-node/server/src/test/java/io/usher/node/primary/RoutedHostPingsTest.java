@@ -15,6 +15,7 @@ import io.usher.node.replication.ReplicationException.Meaning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -37,6 +38,7 @@ class RoutedHostPingsTest {
             new SiteId("test"),
             new PingSchedule(Duration.ofSeconds(1)),
             List.of(),
+            Optional.empty(),
             new PrimaryDuties.Timing(System::nanoTime, timer));
     private final OtherPrimary other = new OtherPrimary();
     private final RoutedHostPings pings = new RoutedHostPings(duties, other, timer);

@@ -46,6 +46,7 @@ class SuspendedPrimaryTest {
             new SiteId("test"),
             new PingSchedule(Duration.ofSeconds(1)),
             List.of(),
+            Optional.empty(),
             new PrimaryDuties.Timing(site.clock()::nanoTime, timer));
 
     @AfterEach

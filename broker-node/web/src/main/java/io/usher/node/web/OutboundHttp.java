@@ -82,17 +82,23 @@ public final class OutboundHttp {
      * @throws HttpTimeoutException when the time is over
      */
     public Response send(HttpRequest head, Optional<String> body) throws IOException, InterruptedException {
-        return exchange(head, body, status -> true);
+        return send(body.isPresent() ? "POST" : "GET", head, body);
+    }
+
+    /** The same with any method. */
+    public Response send(String method, HttpRequest head, Optional<String> body)
+            throws IOException, InterruptedException {
+        return exchange(method, head, body, status -> true);
     }
 
     /** Sends a POST, and awaits the body of the response only if that may explain a refusal. */
     public Response deliver(HttpRequest head, String body) throws IOException, InterruptedException {
-        return exchange(head, Optional.of(body), status -> status / 100 == 4);
+        return exchange("POST", head, Optional.of(body), status -> status / 100 == 4);
     }
 
-    private Response exchange(HttpRequest head, Optional<String> body, IntPredicate readsBody)
+    private Response exchange(String method, HttpRequest head, Optional<String> body, IntPredicate readsBody)
             throws IOException, InterruptedException {
-        HttpUriRequestBase request = new HttpUriRequestBase(body.isPresent() ? "POST" : "GET", withoutUser(head.uri()));
+        HttpUriRequestBase request = new HttpUriRequestBase(method, withoutUser(head.uri()));
         head.headers().map().forEach((name, values) -> values.forEach(value -> request.addHeader(name, value)));
         body.ifPresent(text -> request.setEntity(new ByteArrayEntity(text.getBytes(StandardCharsets.UTF_8), null)));
         Optional<HttpHost> via = proxy.select(head.uri()).stream()

@@ -4,19 +4,25 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.LogonControl;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Denial;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.pki.SiteAuthority;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Checks the other names on the certificate of an agent that registers a new host. Brokers treat each name as a
  * separate host: a machine that is closed, or belongs to another pool, could get users under its second name.
  */
 public final class NewHostCheck {
+
+    private static final Pattern CLONE = Pattern.compile("ou:" + SiteAuthority.CLONE_PREFIX + "[0-9a-f-]{36}");
 
     private NewHostCheck() {}
 
@@ -26,11 +32,27 @@ public final class NewHostCheck {
      */
     public static void require(BrokerView view, Caller caller, RegisterHost command) {
         requireAgentOf(view, caller, command.id());
+        requireCurrentClone(view, caller, command.id());
         if (view.host(command.id()).isPresent()) {
             return;
         }
         for (String name : caller.identity().hosts()) {
             hostId(name).flatMap(view::host).ifPresent(known -> requireAlike(known, caller, command));
+        }
+    }
+
+    /** The clones of a host share its name, and their certificates outlive them. Each names its own machine. */
+    private static void requireCurrentClone(BrokerView view, Caller caller, HostId id) {
+        Optional<Host> host = view.host(id);
+        List<String> expected = host.flatMap(Host::cloned).flatMap(HostClone::identity).stream()
+                .map(identity -> "ou:" + SiteAuthority.CLONE_PREFIX + identity.uuid())
+                .toList();
+        List<String> found = caller.identity().names().stream()
+                .filter(name -> CLONE.matcher(name).matches())
+                .toList();
+        if (!found.equals(expected) && !caller.identity().isOfThisMachine()) {
+            throw Denial.of("acting for host " + id, Set.of(Role.AGENT), caller)
+                    .because("the certificate is not that of the machine that the pool now has for this host");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.usher.node.api.call;
 
+import io.usher.node.power.DriverSettings;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,10 +10,13 @@ import java.util.List;
  * @param defaultDeadline of a call whose client set none, 100 ms to the longest
  * @param longestDeadline of any call but a stream, at most 10 min; longer ones are shortened
  * @param progressInterval how often an idle watch reports its progress, 100 ms to 1 h
- * @param powerDrivers names of the power drivers in the configuration of this broker
+ * @param powerDrivers those in the configuration of this broker
  */
 public record ApiSettings(
-        Duration defaultDeadline, Duration longestDeadline, Duration progressInterval, List<String> powerDrivers) {
+        Duration defaultDeadline,
+        Duration longestDeadline,
+        Duration progressInterval,
+        List<DriverSettings> powerDrivers) {
 
     /** The default deadline is just long enough for an election. */
     public static final ApiSettings DEFAULTS =
@@ -30,8 +34,12 @@ public record ApiSettings(
         this(defaultDeadline, longestDeadline, progressInterval, List.of());
     }
 
-    public ApiSettings withPowerDrivers(List<String> names) {
-        return new ApiSettings(defaultDeadline, longestDeadline, progressInterval, names);
+    public ApiSettings withPowerDrivers(List<DriverSettings> drivers) {
+        return new ApiSettings(defaultDeadline, longestDeadline, progressInterval, drivers);
+    }
+
+    public List<String> powerDriverNames() {
+        return powerDrivers.stream().map(DriverSettings::name).toList();
     }
 
     private static void require(String what, Duration value, Duration min, Duration max) {

@@ -188,6 +188,7 @@ public final class AccessTable {
         rows(LoadHistoryServiceGrpc.SERVICE_NAME, READERS, "GetLoadHistory");
         rows(PoolServiceGrpc.SERVICE_NAME, READERS, "GetPool", "ListPools", "ListPoolUsage");
         rows(PoolServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreatePool", "UpdatePool", "DeletePool");
+        rows(PoolServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CheckTemplate", "ResumePool");
         rows(PoolServiceGrpc.SERVICE_NAME, OPERATORS, "ControlPoolLogons");
         rows(FolderServiceGrpc.SERVICE_NAME, READERS, "GetFolder", "ListFolders");
         rows(FolderServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateFolder", "UpdateFolder", "DeleteFolder");

@@ -26,7 +26,8 @@ public record PoolCounts(
         int sessions,
         Seats seats,
         int waiting,
-        PowerCounts power) {
+        PowerCounts power,
+        CloneCounts clones) {
 
     /**
      * Seats of a pool.
@@ -78,6 +79,7 @@ public record PoolCounts(
                 sessions,
                 new Seats(seats, openSeats, free),
                 waiting,
-                PowerCounts.of(view.hostsOf(pool.id())));
+                PowerCounts.of(view.hostsOf(pool.id())),
+                CloneCounts.of(pool, view));
     }
 }

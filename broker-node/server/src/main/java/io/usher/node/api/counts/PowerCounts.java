@@ -6,7 +6,7 @@ import java.util.Collection;
 /**
  * The hosts of a pool whose machines are not on.
  *
- * @param off those that are off, or are being stopped or reset
+ * @param off those that are off or absent, or are being stopped, reset or deleted
  * @param failed those that failed to start, stop or reset
  */
 public record PowerCounts(int off, int starting, int failed) {
@@ -17,8 +17,8 @@ public record PowerCounts(int off, int starting, int failed) {
         int failed = 0;
         for (Host host : hosts) {
             switch (host.powerState()) {
-                case OFF, STOPPING, RESETTING -> off++;
-                case STARTING -> starting++;
+                case OFF, STOPPING, RESETTING, ABSENT, DELETING -> off++;
+                case STARTING, CREATING -> starting++;
                 case FAILED -> failed++;
                 case ON -> {}
             }

@@ -1,13 +1,17 @@
 package io.usher.node.api.enrollment;
 
 import io.usher.core.command.CreatePool;
+import io.usher.core.command.EnrollClone;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.Origin;
@@ -64,6 +68,9 @@ final class Enrollments {
     CompletionStage<EnrollResponse> enroll(Call call, EnrollRequest request, SiteAuthority authority) {
         String address = ClientAddress.current();
         wrong.requireFew(address);
+        if (request.getJoinToken().startsWith("hosts/")) {
+            return enrollClone(call, request, authority, address);
+        }
         PresentedToken presented = PresentedToken.of(request);
         return call.read(
                         Freshness.LINEARIZABLE,
@@ -76,6 +83,44 @@ final class Enrollments {
                     JoinToken token = valid(call, found.value(), presented, address);
                     return redeem(call.inNameOf(origin(token, address)), request, found.value(), authority);
                 });
+    }
+
+    private CompletionStage<EnrollResponse> enrollClone(
+            Call call, EnrollRequest request, SiteAuthority authority, String address) {
+        HostId id = new FieldChecks().required("join_token", () -> Names.host(request.getJoinToken()));
+        String token = PresentedToken.secretSha256(request);
+        return call.read(Freshness.LINEARIZABLE, view -> view.host(id)).thenCompose(found -> {
+            Optional<HostClone> clone = found.value()
+                    .flatMap(Host::cloned)
+                    .filter(known -> known.tokens().contains(token));
+            if (clone.isEmpty()) {
+                wrong.add(address);
+                throw ApiException.of(Refusal.of(RefusalReason.JOIN_TOKEN_WRONG, "token", "of host " + id));
+            }
+            if (clone.get().hasJoined()) {
+                call.refundIfUnavailable(quotas.charge(Quota.CERTIFICATES, "join-token:" + id));
+            }
+            JoinRequest joinRequest = JoinRequest.of(request);
+            Holder holder = joinRequest.holderOfClone(id, clone.get().identity().orElseThrow());
+            EnrollClone command = new EnrollClone(id, token, JoinRequest.sha256(joinRequest.key()));
+            return call.submit(command, request.getRequestId())
+                    .thenCompose(joined -> respond(
+                            call,
+                            joined,
+                            found.value().map(Host::pool),
+                            certificates(joinRequest, holder, Permit.of(joined.reply(), clock), authority)));
+        });
+    }
+
+    private CompletionStage<EnrollResponse> respond(
+            Call call, Committed joined, Optional<PoolId> pool, EnrollResponse.Builder certificates) {
+        return call.read(Freshness.STALE, this::apiAddresses)
+                .thenApply(addresses -> certificates
+                        .setHeader(call.header(joined))
+                        .setSite(site.id().value())
+                        .addAllApiAddresses(addresses.value())
+                        .setPool(pool.map(Names::of).orElse(""))
+                        .build());
     }
 
     private JoinToken valid(Call call, Known known, PresentedToken presented, String address) {
@@ -107,14 +152,11 @@ final class Enrollments {
         RedeemJoinToken command = new RedeemJoinToken(token.id(), token.secretSha256(), holder.commonName(), pool, key);
         return call.submit(command, request.getRequestId())
                 .thenCompose(joined -> withPool(call, pool)
-                        .thenCompose(done -> call.read(Freshness.STALE, this::apiAddresses))
-                        .thenApply(addresses -> certificates(
-                                        joinRequest, holder, Permit.of(joined.reply(), clock), authority)
-                                .setHeader(call.header(joined))
-                                .setSite(site.id().value())
-                                .addAllApiAddresses(addresses.value())
-                                .setPool(pool.map(Names::of).orElse(""))
-                                .build()));
+                        .thenCompose(done -> respond(
+                                call,
+                                joined,
+                                pool,
+                                certificates(joinRequest, holder, Permit.of(joined.reply(), clock), authority))));
     }
 
     private Origin origin(JoinToken token, String address) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.CloneIdentity;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.JoinTokenSettings;
@@ -112,5 +113,18 @@ record JoinRequest(
             checks.violate("peer_certificate_request", "is required for brokers and not allowed for others");
         }
         return checks.result(holder);
+    }
+
+    /** The same for a clone, whose token is for one name. */
+    Holder holderOfClone(HostId host, CloneIdentity identity) {
+        FieldChecks checks = new FieldChecks();
+        if (!id.equals(host.value())) {
+            checks.violate("id", "must be " + host + ", the host of the token");
+        }
+        if (peerKey.isPresent()) {
+            checks.violate("peer_certificate_request", "is required for brokers and not allowed for others");
+        }
+        return checks.result(() -> new Holder(
+                host.value(), List.of(SiteAuthority.AGENTS, SiteAuthority.CLONE_PREFIX + identity.uuid()), List.of()));
     }
 }

@@ -2,6 +2,7 @@ package io.usher.node.api.enrollment;
 
 import io.usher.core.model.LogPosition;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.Names;
 import io.usher.proto.v1.EnrollRequest;
 
@@ -15,11 +16,15 @@ record PresentedToken(LogPosition id, String secretSha256) {
     private static final int MAX_SECRET_BYTES = 64;
 
     static PresentedToken of(EnrollRequest request) {
-        FieldChecks checks = new FieldChecks();
+        String secret = secretSha256(request);
+        return new PresentedToken(
+                new FieldChecks().required("join_token", () -> Names.joinToken(request.getJoinToken())), secret);
+    }
+
+    static String secretSha256(EnrollRequest request) {
         if (request.getSecret().size() > MAX_SECRET_BYTES) {
-            checks.violate("secret", "must have at most " + MAX_SECRET_BYTES + " bytes");
+            throw InvalidFieldsException.of("secret", "must have at most " + MAX_SECRET_BYTES + " bytes");
         }
-        LogPosition id = checks.required("join_token", () -> Names.joinToken(request.getJoinToken()));
-        return new PresentedToken(id, JoinTokenMapping.hex(JoinTokenMapping.sha256(request.getSecret())));
+        return JoinTokenMapping.hex(JoinTokenMapping.sha256(request.getSecret()));
     }
 }

@@ -19,6 +19,8 @@ final class PowerErrors {
                 conflict("host {host} is in use: {use}; drain it and wait until it is empty"),
                 "HOST_POWER_BUSY",
                 conflict("the machine of host {host} is being stopped or reset; try again when that is over"),
+                "HOST_FROM_TEMPLATE",
+                conflict("host {host} is created from the template of its pool: {advice}"),
                 "MACHINE_IN_USE",
                 conflict("machine {machine} belongs to host {host}; remove it from that host first"),
                 "MACHINE_FAILED",

@@ -177,6 +177,7 @@ public final class PoolMapping {
         ScalingMapping.fill(settings.autoscale(), builder);
         PowerMapping.fill(settings.powerPolicy(), builder);
         BindingMapping.fill(settings.dedication(), builder);
+        pool.versions().map(PowerMapping::toProto).ifPresent(builder::setTemplateStatus);
         return builder.build();
     }
 
@@ -196,6 +197,13 @@ public final class PoolMapping {
                 .setFreeSeatCount(counted.seats().free())
                 .setWaitingCount(counted.waiting());
         counted.pool().seatCost().map(CounterMapping::toProto).ifPresent(builder::setSeatCost);
+        if (builder.hasTemplateStatus()) {
+            builder.getTemplateStatusBuilder()
+                    .setMachineCount(counted.clones().machines())
+                    .setOutdatedCount(counted.clones().outdated())
+                    .setReleasedCount(counted.clones().released())
+                    .addAllWarnings(counted.clones().warnings(counted.pool()));
+        }
         return builder.build();
     }
 

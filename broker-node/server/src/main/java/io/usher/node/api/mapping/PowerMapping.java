@@ -1,19 +1,26 @@
 package io.usher.node.api.mapping;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.Holiday;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
+import io.usher.core.model.power.Rollout;
 import io.usher.core.model.power.ScheduledMinimum;
+import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.model.power.Timetable;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.proto.v1.Dedication;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.Power;
 import io.usher.proto.v1.PowerFailure;
+import io.usher.proto.v1.TemplateStatus;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -49,13 +56,44 @@ public final class PowerMapping {
             builder.setStateTime(Times.of(power.since()));
         }
         power.idleSince().map(Times::of).ifPresent(builder::setIdleTime);
-        power.failure()
-                .ifPresent(failure -> builder.setFailure(PowerFailure.newBuilder()
-                        .setAction(ACTIONS.toProto(failure.action()))
-                        .setReason(failure.reason())
-                        .setFailureTime(Times.of(failure.time()))
-                        .setCount(failure.count())
-                        .setRetryTime(Times.of(failure.pauseEnds()))));
+        power.failure().map(PowerMapping::toProto).ifPresent(builder::setFailure);
+        power.cloned()
+                .ifPresent(clone -> builder.getClonedMachineBuilder()
+                        .setMachine(clone.identity()
+                                .map(known -> known.machine().value())
+                                .orElse(""))
+                        .setVersion(clone.version())
+                        .setTemplate(clone.template().value())
+                        .setPersonal(power.isPersonal())
+                        .setFailed(clone.stage() == CloneStage.FAILED));
+        return builder.build();
+    }
+
+    private static PowerFailure toProto(io.usher.core.model.power.PowerFailure failure) {
+        return PowerFailure.newBuilder()
+                .setAction(ACTIONS.toProto(failure.action()))
+                .setReason(failure.reason())
+                .setFailureTime(Times.of(failure.time()))
+                .setCount(failure.count())
+                .setRetryTime(Times.of(failure.pauseEnds()))
+                .build();
+    }
+
+    /** Returns the status without its counts. */
+    static TemplateStatus toProto(Rollout rollout) {
+        TemplateStatus.Builder status = TemplateStatus.newBuilder().setRestored(rollout.restored());
+        rollout.current().map(PowerMapping::toProto).ifPresent(status::setCurrent);
+        rollout.trial().map(PowerMapping::toProto).ifPresent(status::setTrial);
+        rollout.rollback().map(PowerMapping::toProto).ifPresent(status::setRollback);
+        return status.build();
+    }
+
+    private static io.usher.proto.v1.TemplateVersion toProto(TemplateVersion version) {
+        var builder = io.usher.proto.v1.TemplateVersion.newBuilder()
+                .setNumber(version.number())
+                .setTemplate(version.template().value())
+                .setPaused(version.isFailing());
+        version.failure().map(PowerMapping::toProto).ifPresent(builder::setFailure);
         return builder.build();
     }
 
@@ -78,6 +116,11 @@ public final class PowerMapping {
                 () -> limits(0, 0, delay, pool.hasStartTimeout() ? Times.duration(pool.getStartTimeout()) : timeout)
                         .startTimeout());
         Supplier<Timetable> timetable = timetable(checks, pool);
+        Supplier<Optional<Machine>> template = checks.check("pool.template", () -> template(pool));
+        Supplier<Integer> machines = checks.check(
+                "pool.max_machines",
+                () -> PowerPolicy.requireMaxMachines(
+                        pool.getMaxMachines(), !pool.getTemplate().isEmpty()));
         return () -> new PowerPolicy(
                 pool.getAutoPower(),
                 hosts.get(),
@@ -86,7 +129,17 @@ public final class PowerMapping {
                 start.get(),
                 pool.getResetAfterLogOff(),
                 pool.getStopAgentless(),
-                timetable.get());
+                timetable.get(),
+                template.get(),
+                machines.get());
+    }
+
+    private static Optional<Machine> template(Pool pool) {
+        Optional<Machine> template = Names.optional(pool.getTemplate(), Machine::new);
+        boolean isDedicated = pool.getDedicated() == Dedication.DEDICATION_USER
+                || pool.getDedicated() == Dedication.DEDICATION_DEVICE;
+        PoolSettings.requireKeptDesktops(template.isPresent(), pool.getResetAfterLogOff(), isDedicated);
+        return template;
     }
 
     private static PowerPolicy limits(int minHosts, int spareSeats, Duration stopDelay, Duration startTimeout) {
@@ -127,6 +180,8 @@ public final class PowerMapping {
                 .setStartTimeout(Times.of(policy.startTimeout()))
                 .setResetAfterLogOff(policy.resetAfterLogOff())
                 .setStopAgentless(policy.stopAgentless())
+                .setTemplate(policy.template().map(Machine::value).orElse(""))
+                .setMaxMachines(policy.maxMachines())
                 .setTimeZone(policy.timetable().zone());
         policy.timetable()
                 .minimums()

@@ -11,7 +11,10 @@ import io.usher.node.api.call.Update.Updated;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.power.DriverSettings;
+import io.usher.node.power.clone.CloneDriver;
 import io.usher.proto.v1.Host;
+import io.usher.proto.v1.Pool;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -35,14 +38,27 @@ public final class PowerCalls {
         }
     }
 
-    private static Machine requireDriver(Machine machine, Calls calls) {
-        List<String> known = calls.settings().powerDrivers();
-        if (!known.contains(machine.driver())) {
-            throw new IllegalArgumentException(
-                    "broker " + calls.headers().brokerId() + " has no power driver '" + machine.driver() + "' (it has "
-                            + (known.isEmpty() ? "none" : String.join(", ", known))
-                            + "); drivers are defined by power.drivers in the configuration file of every broker");
+    /** The same for the template of a pool. */
+    public static void checkDriver(FieldChecks checks, Pool pool, Calls calls) {
+        if (!pool.getTemplate().isEmpty() && checks.passed()) {
+            checks.check("pool.template", () -> requireCloning(requireDriver(new Machine(pool.getTemplate()), calls)));
         }
-        return machine;
+    }
+
+    static CloneDriver requireCloning(DriverSettings driver) {
+        return CloneDriver.of(driver.kind())
+                .orElseThrow(() -> new IllegalArgumentException("driver " + driver.name()
+                        + " cannot create machines; use one for libvirt, Proxmox VE or a script"));
+    }
+
+    static DriverSettings requireDriver(Machine machine, Calls calls) {
+        List<String> known = calls.settings().powerDriverNames();
+        return calls.settings().powerDrivers().stream()
+                .filter(driver -> driver.name().equals(machine.driver()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("broker "
+                        + calls.headers().brokerId() + " has no power driver '" + machine.driver() + "' (it has "
+                        + (known.isEmpty() ? "none" : String.join(", ", known))
+                        + "); drivers are defined by power.drivers in the configuration file of every broker"));
     }
 }

@@ -1,11 +1,14 @@
 package io.usher.node.api.power;
 
 import io.usher.core.model.host.Host;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.counts.CloneCounts;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,26 +35,38 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
     public static PowerWarnings of(BrokerView view) {
         List<Host> failed = view.hosts().stream()
                 .filter(host -> host.powerState() == PowerState.FAILED || isOffAfterFailedStart(host))
+                .filter(host -> !isFailedClone(host))
                 .toList();
         List<String> failures = new ArrayList<>();
         failed.stream()
                 .limit(MAX_FAILURES)
                 .forEach(host -> host.power().flatMap(HostPower::failure).ifPresent(failure -> {
                     String verb = failure.action().name().toLowerCase(Locale.ROOT);
+                    String command = failure.action() == PowerAction.DELETE ? "reset" : verb;
                     failures.add("host " + host.id() + " failed to " + verb + ": " + failure.reason()
-                            + "; try again with 'usher host " + verb + " " + host.id() + "'");
+                            + "; try again with 'usher host " + command + " " + host.id() + "'");
                 }));
         if (failed.size() > MAX_FAILURES) {
             failures.add(failed.size() + " machines have failed in all; see 'usher host list -o wide'");
         }
+        view.pools().stream()
+                .filter(pool -> pool.versions().isPresent())
+                .forEach(pool -> failures.addAll(CloneCounts.of(pool, view).warnings(pool)));
+        Stream<Machine> templates =
+                view.pools().stream().flatMap(pool -> pool.settings().powerPolicy().template().stream());
         return new PowerWarnings(
                 failures,
-                view.hosts().stream()
-                        .flatMap(host -> host.settings().machine().stream())
-                        .map(machine -> machine.driver())
+                Stream.concat(view.hosts().stream().flatMap(host -> host.machine().stream()), templates)
+                        .map(Machine::driver)
                         .distinct()
                         .sorted()
                         .toList());
+    }
+
+    /** Its pool replaces it, and has a warning of its own if that keeps failing. */
+    private static boolean isFailedClone(Host host) {
+        return host.cloned().filter(clone -> clone.stage() != CloneStage.PROVEN).isPresent()
+                && !host.power().orElseThrow().hasFailed(PowerAction.DELETE);
     }
 
     /** A machine whose agent never registered is stopped again, which does not repair it. */

@@ -3,6 +3,7 @@ package io.usher.node.api.power;
 import io.usher.core.decide.assignment.Demand;
 import io.usher.core.forecast.AwaitedMachine;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
@@ -48,8 +49,17 @@ public final class QueueOutlook {
                                 .build()
                         : described.toBuilder()
                                 .setStartingHost(Names.of(host.id()))
+                                .setCreating(isNew(host))
                                 .build())
                 .orElse(described);
+    }
+
+    private static boolean isNew(Host host) {
+        return host.isFromTemplate()
+                && (host.powerState() == PowerState.DELETING
+                        || host.cloned()
+                                .filter(clone -> clone.stage() == CloneStage.PROVEN)
+                                .isEmpty());
     }
 
     private boolean isAnyUnhealthy(QueueEntry entry) {

@@ -5,30 +5,46 @@ import io.usher.node.config.option.OptionType;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.config.option.RawValue;
 import io.usher.node.power.DriverSettings;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A power driver in the list of drivers: {@code {name: kvm1, libvirt: 'qemu+ssh://usher@kvm1/system'}}. */
 final class DriverType implements OptionType<DriverSettings> {
     private static final String LIBVIRT = "libvirt";
     private static final String WAKE_ON_LAN = "wake-on-lan";
     private static final String SCRIPT = "script";
+    private static final String PROXMOX = "proxmox";
     private static final String SNAPSHOT = "snapshot";
-    private static final List<String> KINDS = List.of(LIBVIRT, WAKE_ON_LAN, SCRIPT);
+    private static final String TOKEN_FILE = "token-file";
+    private static final String CA = "ca";
+    private static final String POOL = "pool";
+    private static final List<String> KINDS = List.of(LIBVIRT, PROXMOX, WAKE_ON_LAN, SCRIPT);
+    private static final Map<String, List<String>> FURTHER_KEYS =
+            Map.of(LIBVIRT, List.of(SNAPSHOT), PROXMOX, List.of(TOKEN_FILE, CA, POOL, SNAPSHOT));
     private static final Set<String> COMMON_KEYS = Set.of("name", "timeout", "concurrency");
-    private static final String EXPECTED = "a driver with a name and one of libvirt, wake-on-lan and script";
+    private static final String EXPECTED = "a driver with a name and one of libvirt, proxmox, wake-on-lan and script";
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
     private static final long DEFAULT_CONCURRENCY = 4;
     private static final OptionType<Duration> TIMEOUT =
             OptionTypes.duration(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private static final OptionType<Long> CONCURRENCY = OptionTypes.number(1, 32);
-    private static final OptionType<String> URI = OptionTypes.text(
+    private static final OptionType<String> LIBVIRT_URI = OptionTypes.text(
             "URI", "a libvirt URI, such as qemu:///system", text -> text.matches("[a-z][a-z0-9+]*://\\S+"));
     private static final OptionType<String> SNAPSHOT_NAME =
             OptionTypes.text("NAME", "the name of a snapshot", text -> !text.startsWith("-"));
+
+    private static final OptionType<URI> PROXMOX_URL = OptionTypes.uri(
+            "an https URL without a path, such as https://pve1:8006",
+            url -> "https".equals(url.getScheme()) && url.toString().matches("https://[^/?#@]+/?"));
+    private static final OptionType<String> PROXMOX_NAME =
+            OptionTypes.text("NAME", "a name of letters, digits and '_.-'", text -> text.matches("\\w[\\w.-]*"));
 
     /** The keys of one driver. */
     private record Fields(String key, RawValue.Entries entries, ConfigErrors complaints) {
@@ -61,14 +77,15 @@ final class DriverType implements OptionType<DriverSettings> {
     }
 
     private static void refuseUnknownKeys(Fields fields, String kind) {
-        boolean isLibvirt = kind.equals(LIBVIRT);
+        List<String> own = Stream.concat(Stream.of(kind), FURTHER_KEYS.getOrDefault(kind, List.of()).stream())
+                .toList();
         fields.entries().entries().forEach((name, value) -> {
-            if (!COMMON_KEYS.contains(name) && !name.equals(kind) && !(isLibvirt && name.equals(SNAPSHOT))) {
+            if (!COMMON_KEYS.contains(name) && !own.contains(name)) {
                 fields.complaints()
                         .add(
                                 value.place(),
-                                fields.key() + "." + name + ": unknown key; this driver has name, " + kind
-                                        + (isLibvirt ? ", snapshot" : "") + ", timeout and concurrency");
+                                fields.key() + "." + name + ": unknown key; this driver has name, "
+                                        + String.join(", ", own) + ", timeout and concurrency");
             }
         });
     }
@@ -77,11 +94,29 @@ final class DriverType implements OptionType<DriverSettings> {
         return switch (kind) {
             case LIBVIRT -> {
                 String snapshot = fields.read(SNAPSHOT, SNAPSHOT_NAME).orElse("clean");
-                yield fields.read(LIBVIRT, URI).map(uri -> new DriverSettings.Libvirt(uri, snapshot));
+                yield fields.read(LIBVIRT, LIBVIRT_URI).map(uri -> new DriverSettings.Libvirt(uri, snapshot));
             }
+            case PROXMOX -> proxmox(fields);
             case WAKE_ON_LAN -> fields.read(WAKE_ON_LAN, OptionTypes.ADDRESS).map(DriverSettings.WakeOnLan::new);
             default -> script(fields);
         };
+    }
+
+    private static Optional<DriverSettings.Kind> proxmox(Fields fields) {
+        if (!fields.entries().entries().containsKey(TOKEN_FILE)) {
+            fields.complaints()
+                    .add(
+                            fields.entries().place(),
+                            fields.key() + "." + TOKEN_FILE,
+                            "the file with the API token",
+                            "none");
+        }
+        Optional<Path> token = fields.read(TOKEN_FILE, OptionTypes.FILE);
+        Optional<Path> ca = fields.read(CA, OptionTypes.FILE);
+        String pool = fields.read(POOL, PROXMOX_NAME).orElse("usher");
+        String snapshot = fields.read(SNAPSHOT, PROXMOX_NAME).orElse("clean");
+        return fields.read(PROXMOX, PROXMOX_URL)
+                .flatMap(url -> token.map(file -> new DriverSettings.Proxmox(url, file, ca, pool, snapshot)));
     }
 
     private static Optional<DriverSettings.Kind> script(Fields fields) {
@@ -101,7 +136,17 @@ final class DriverType implements OptionType<DriverSettings> {
 
     private static String write(DriverSettings.Kind kind) {
         if (kind instanceof DriverSettings.Libvirt libvirt) {
-            return "libvirt: " + URI.write(libvirt.uri()) + ", snapshot: " + SNAPSHOT_NAME.write(libvirt.snapshot());
+            return "libvirt: " + LIBVIRT_URI.write(libvirt.uri()) + ", snapshot: "
+                    + SNAPSHOT_NAME.write(libvirt.snapshot());
+        }
+        if (kind instanceof DriverSettings.Proxmox proxmox) {
+            return "proxmox: " + PROXMOX_URL.write(proxmox.url()) + ", token-file: "
+                    + OptionTypes.FILE.write(proxmox.tokenFile())
+                    + proxmox.ca()
+                            .map(file -> ", ca: " + OptionTypes.FILE.write(file))
+                            .orElse("")
+                    + ", pool: " + PROXMOX_NAME.write(proxmox.pool()) + ", snapshot: "
+                    + PROXMOX_NAME.write(proxmox.snapshot());
         }
         return kind instanceof DriverSettings.WakeOnLan wake
                 ? "wake-on-lan: " + OptionTypes.ADDRESS.write(wake.target())

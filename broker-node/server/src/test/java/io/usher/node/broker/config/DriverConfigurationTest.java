@@ -8,6 +8,7 @@ import io.usher.node.config.option.Loaded;
 import io.usher.node.config.option.Sources;
 import io.usher.node.power.DriverSettings;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,26 @@ class DriverConfigurationTest {
                 .isEqualTo(drivers);
     }
 
+    @Test
+    void readsProxmoxAndWhatItWrites() throws IOException {
+        List<DriverSettings> drivers =
+                load("[{name: pve, proxmox: 'https://localhost:8006', token-file: /t, ca: /ca.pem}]")
+                        .config()
+                        .drivers();
+
+        assertThat(drivers.get(0).kind())
+                .isEqualTo(new DriverSettings.Proxmox(
+                        URI.create("https://localhost:8006"),
+                        Path.of("/t"),
+                        Optional.of(Path.of("/ca.pem")),
+                        "usher",
+                        "clean"));
+        assertThat(load(ServerOptions.POWER_DRIVERS.type().write(drivers))
+                        .config()
+                        .drivers())
+                .isEqualTo(drivers);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [kvm] | a driver with a name and one of
@@ -60,6 +81,8 @@ class DriverConfigurationTest {
             [{name: a, script: []}] | power.drivers[0].script: expected a program
             [{name: a, script: a, snapshot: b}] | snapshot: unknown key
             [{name: a, libvirt: --help}] | a libvirt URI
+            [{name: a, proxmox: 'http://localhost', token-file: t}] | an https URL without a path
+            [{name: a, proxmox: 'https://localhost'}] | token-file: expected the file with the API token
             [{name: a, script: a, timeout: 1h}] | timeout: expected a duration
             [{name: a, script: a}, {name: a, script: b}] | two drivers are named a
             """)
