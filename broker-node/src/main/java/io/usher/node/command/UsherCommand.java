@@ -7,6 +7,7 @@ import io.usher.node.cli.Version;
 import io.usher.node.command.backup.SiteRestoreCommand;
 import io.usher.node.command.leave.BrokerLeaveCommand;
 import io.usher.node.command.leave.HostLeaveCommand;
+import io.usher.node.command.leave.HostSealCommand;
 import io.usher.node.command.local.ProcessStarters;
 import io.usher.node.command.local.RecoverCommand;
 import io.usher.node.command.setup.BrokerJoinCommand;
@@ -62,7 +63,7 @@ final class UsherCommand extends CommandGroup implements CommandEnvironment.Prov
     private static final Map<String, List<Class<?>>> LOCAL_VERBS = Map.of(
             "site", List.of(SiteRestoreCommand.class, RecoverCommand.class),
             "broker", List.of(BrokerLeaveCommand.class),
-            "host", List.of(HostSetupCommand.class, HostLeaveCommand.class));
+            "host", List.of(HostSetupCommand.class, HostSealCommand.class, HostLeaveCommand.class));
 
     private final CommandEnvironment surroundings;
     private final ProcessStarters starters;

@@ -40,6 +40,7 @@ import io.usher.core.command.RemoveGateway;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
+import io.usher.core.command.ResumePool;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeCredential;
 import io.usher.core.command.RevokeJoinToken;
@@ -154,7 +155,7 @@ class CommandCompletenessTest {
         Calls calls = new Calls(
                 new Recorder(),
                 new Headers(new BrokerId("b1"), () -> 1),
-                ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm")));
+                ApiSettings.DEFAULTS.withPowerDrivers(SamplePower.DRIVERS));
         WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);
         Tickets tickets = new Tickets(BrokerKey.ephemeral(), Runnable::run);
         FakeControl control = new FakeControl(broker);
@@ -254,6 +255,7 @@ class CommandCompletenessTest {
         send("ca rotate --skip-waiting --yes", SkipRenewals.class);
         send("apply -f src/test/resources/io/usher/node/command/one-folder.yaml", ChangeSettings.class);
         send("host start h1", ControlHostPower.class);
+        send("pool resume office", ResumePool.class);
         send("host move h1 --pool office --yes", MoveHost.class);
         send("host remove h1 --yes", RemoveHost.class);
         send("cluster set-time --yes", SetLogTime.class);

@@ -131,6 +131,10 @@ class CommandTranscriptTest {
                     session.id(), session.grant().fence(), LogonOutcome.UNREACHABLE, "timed out", Optional.empty()));
             return List.of("");
         }
+        if (words.get(0).equals("boot-clones")) {
+            SamplePower.bootClones(broker);
+            return List.of("");
+        }
         if (words.get(0).equals("call-drivers")) {
             SamplePower.callDrivers(broker, words.stream().skip(1).findFirst());
             return List.of("");

@@ -8,6 +8,7 @@ import io.usher.core.command.ConfirmRenewal;
 import io.usher.core.command.CreateAcmeChallenge;
 import io.usher.core.command.DeleteAcmeChallenge;
 import io.usher.core.command.DeleteSignIn;
+import io.usher.core.command.EnrollClone;
 import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.ExpireQueue;
@@ -17,6 +18,7 @@ import io.usher.core.command.KeepWaiting;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.MarkHostOff;
+import io.usher.core.command.PermitClone;
 import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.PromoteBroker;
 import io.usher.core.command.ProposeAuthorities;
@@ -64,6 +66,8 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.notification.NotificationRuleId;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.CloneIdentity;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.ShadowOutcome;
@@ -75,6 +79,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The commands of the core that no command line sends, and who does. */
 final class CommandsWithoutVerb {
@@ -174,6 +179,15 @@ final class CommandsWithoutVerb {
             Map.entry(
                     new PermitPowerCall(new HostId("h1"), new LogPosition(9, 0), Duration.ofSeconds(30)),
                     "the primary, before it stops or resets a machine"),
+            Map.entry(
+                    new PermitClone(
+                            new HostId("h1"),
+                            new LogPosition(9, 0),
+                            new CloneIdentity(new Machine("kvm:vm1"), new UUID(0, 1).toString()),
+                            "a".repeat(64),
+                            Duration.ofSeconds(30)),
+                    "the primary, before it creates a machine"),
+            Map.entry(new EnrollClone(new HostId("h1"), "a".repeat(64), "b".repeat(64)), "a clone, at its first boot"),
             Map.entry(
                     new ReportPower(new HostId("h1"), new LogPosition(9, 0), Optional.empty()),
                     "the primary, after a call of a driver"),

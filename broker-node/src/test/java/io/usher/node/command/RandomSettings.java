@@ -99,6 +99,7 @@ final class RandomSettings {
             case "window" -> oneOf(List.of("mon-fri 07:30-18:00", "sat,sun 22:00-06:00"));
             case "holidays" -> oneOf(List.of("2027-05-06", "12-24..01-01"));
             case "machine" -> "kvm:" + oneOf(IDS);
+            case "template" -> "kvm:image-" + oneOf(IDS);
             case "objects" -> oneOf(List.of(text(), text(), text(), "10.0.0.0/8", "sat,sun 00:00-24:00 utc"));
             default -> text();
         };

@@ -104,9 +104,13 @@ final class RandomSite implements AutoCloseable {
 
     private void schedule(String id) {
         Schedule.Builder schedule = Schedule.newBuilder().setPool("pools/office");
+        // The first recurs, and the others run once.
         random.set(
                 schedule,
-                SettingsKind.SCHEDULES.keys().get(random.oneOf(List.of(1, 2))).field());
+                SettingsKind.SCHEDULES
+                        .keys()
+                        .get(changed.contains("Schedule.recurrence") ? 1 : 2)
+                        .field());
         schedule.addStepsBuilder().setAction(Schedule.Action.ACTION_MESSAGE).setText(random.text());
         make(change -> change.getCreateScheduleBuilder().setScheduleId(id).setSchedule(schedule));
         vary(SettingsKind.SCHEDULES, Schedule.newBuilder().setName("schedules/" + id));

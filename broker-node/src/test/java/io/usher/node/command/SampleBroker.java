@@ -91,7 +91,7 @@ final class SampleBroker implements AutoCloseable {
     private final Calls calls = new Calls(
             recorder,
             new Headers(new BrokerId("b1"), () -> 7),
-            ApiSettings.DEFAULTS.withPowerDrivers(List.of("kvm", "wol")),
+            ApiSettings.DEFAULTS.withPowerDrivers(SamplePower.DRIVERS),
             this::now);
     private final Tickets tickets = new Tickets(KEY, Runnable::run);
     private final WatchStreams watches = new WatchStreams(calls, feed, Runnable::run);

@@ -7,18 +7,21 @@ import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.option.NameConverter;
+import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.output.TemplateText;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.PoolTable;
 import io.usher.node.cli.power.PowerChecks;
+import io.usher.node.cli.power.TemplateCommands;
 import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.DeleteCommand;
-import io.usher.node.cli.verb.GetCommand;
 import io.usher.node.cli.verb.ListCommand;
 import io.usher.node.cli.verb.PartialUpdate;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.CreatePoolResponse;
+import io.usher.proto.v1.GetPoolRequest;
 import io.usher.proto.v1.GetPoolResponse;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.Pool;
@@ -45,6 +48,9 @@ import picocli.CommandLine.Parameters;
     PoolLogons.Drain.class,
     PoolLogons.Enable.class,
     PoolLogons.Disable.class,
+    TemplateCommands.Check.class,
+    TemplateCommands.Rollback.class,
+    TemplateCommands.Resume.class,
     PoolCommand.Delete.class
 })
 public final class PoolCommand extends CommandGroup {
@@ -83,13 +89,23 @@ public final class PoolCommand extends CommandGroup {
             name = "get",
             description = "Show one pool with all its settings.",
             footer = {"  usher pool get office", "  usher pool get office -o json"})
-    static final class Get extends GetCommand {
+    static final class Get extends ReadCommand {
         @Parameters(paramLabel = "POOL", converter = NameConverter.Pool.class, description = "The pool.")
         private String name;
 
         @Override
-        protected Lookup<?, ?, ?> lookup() {
-            return new Lookup<>(PoolServiceGrpc.getGetPoolMethod(), name, GetPoolResponse::getPool, PoolTable.view());
+        public ExitCode run(BrokerClient broker, Printer printer) {
+            GetPoolResponse response = broker.call(
+                    PoolServiceGrpc.getGetPoolMethod(),
+                    GetPoolRequest.newBuilder()
+                            .setName(name)
+                            .setConsistency(consistency())
+                            .build());
+            printer.one(response, response.getPool(), PoolTable.view());
+            if (printer.isForPeople()) {
+                TemplateText.status(response.getPool()).forEach(printer::line);
+            }
+            return ExitCode.DONE;
         }
     }
 
@@ -114,6 +130,7 @@ public final class PoolCommand extends CommandGroup {
                 "  usher pool update office --method round-robin",
                 "  usher pool update office --dedicated user --binding-unused 30d",
                 "  usher pool update office --auto-power true --spare-seats 5",
+                "  usher pool update lab --template kvm1:debian-xfce --max-machines 40",
                 "  usher pool update office --counter-weights sessions=50,memory=200",
                 "  usher pool update office --custom-counters licences=200,disk=50",
                 "  usher pool update office --reconnect-match inherit --max-sessions-per-host inherit",

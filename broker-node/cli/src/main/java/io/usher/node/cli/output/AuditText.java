@@ -26,7 +26,7 @@ public final class AuditText {
 
     /** Fields that hold a moment, in milliseconds since 1970. */
     static final Set<String> MOMENTS =
-            Set.of("at", "begins", "enrollUntil", "occurrence", "once", "removed", "since", "start", "until");
+            Set.of("at", "begins", "enrollUntil", "occurrence", "once", "removed", "since", "start", "time", "until");
 
     /**
      * Fields that hold a span: the settings of that type, and those that the core calls otherwise or keeps to itself.

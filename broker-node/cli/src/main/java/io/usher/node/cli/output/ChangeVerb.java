@@ -20,6 +20,7 @@ public enum ChangeVerb {
     REPLACE("Replaced"),
     REQUEST("Requested"),
     RESET("Reset"),
+    RESUME("Resumed"),
     REVERT("Reverted"),
     REVOKE("Revoked"),
     ROTATE("Rotated"),

@@ -70,7 +70,7 @@ public final class HostPowerCommands {
             name = "reset",
             description = {
                 "Return the machine of a host to its snapshot, which discards all changes on it.",
-                "Refused while it has a session, or a user waits for it."
+                "A machine from a template is deleted instead. Refused while it has a session, or a user waits for it."
             },
             footer = {"  usher host reset h1 --yes"})
     public static final class Reset extends DestructiveCommand {
@@ -79,7 +79,7 @@ public final class HostPowerCommands {
 
         @Override
         public String question() {
-            return "Reset " + change.name() + " to its snapshot and discard all changes on it?";
+            return "Reset " + change.name() + " and discard all changes on it?";
         }
 
         @Override

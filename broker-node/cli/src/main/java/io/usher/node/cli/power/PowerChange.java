@@ -8,6 +8,7 @@ import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.output.TemplateText;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.HostTable;
 import io.usher.proto.v1.GetHostRequest;
@@ -29,8 +30,12 @@ import picocli.CommandLine.Parameters;
 final class PowerChange {
 
     private static final long PAUSE_MILLIS = 250;
-    private static final Set<Power.State> IN_PROGRESS =
-            Set.of(Power.State.STATE_STARTING, Power.State.STATE_STOPPING, Power.State.STATE_RESETTING);
+    private static final Set<Power.State> IN_PROGRESS = Set.of(
+            Power.State.STATE_STARTING,
+            Power.State.STATE_STOPPING,
+            Power.State.STATE_RESETTING,
+            Power.State.STATE_CREATING,
+            Power.State.STATE_DELETING);
 
     @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")
     private String name;
@@ -63,8 +68,15 @@ final class PowerChange {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "host " + Wording.id(name) + " " + PowerText.failure(host).orElse("failed"),
-                    "its machine is " + host.getMachine(),
+                    "its machine is " + TemplateText.machine(host),
                     "fix the cause and run the command again");
+        }
+        if (waits && action.equals("start") && host.getPower().getState() == Power.State.STATE_ABSENT) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
+                    "host " + Wording.id(name) + " failed to start",
+                    "its clone has failed, and was deleted",
+                    "see 'usher pool get " + Wording.id(host.getPool()) + "'");
         }
         printer.one(latest, host, HostTable.at(now.get()));
         printer.summary(

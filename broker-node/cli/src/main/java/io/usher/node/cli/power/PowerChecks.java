@@ -66,10 +66,12 @@ public final class PowerChecks {
     public static void warnIfIneffective(ClientCommand command, BrokerClient broker, UpdatePoolRequest request) {
         List<String> fields = request.getUpdateMask().getPathsList();
         Pool wanted = request.getPool();
-        if (lacksAutoPower(wanted)
-                && fields.stream().anyMatch(SCALING_FIELDS::contains)
-                && (fields.contains("auto_power") || !current(broker, request).getAutoPower())) {
-            warnIfIneffective(command, Wording.id(wanted.getName()), wanted);
+        if (lacksAutoPower(wanted) && fields.stream().anyMatch(SCALING_FIELDS::contains)) {
+            Pool before = current(broker, request);
+            if ((fields.contains("auto_power") || !before.getAutoPower())
+                    && (fields.contains("template") || before.getTemplate().isEmpty())) {
+                warnIfIneffective(command, Wording.id(wanted.getName()), wanted);
+            }
         }
     }
 
@@ -86,6 +88,7 @@ public final class PowerChecks {
 
     private static boolean lacksAutoPower(Pool pool) {
         return !pool.getAutoPower()
+                && pool.getTemplate().isEmpty()
                 && (pool.getMinRunningHosts() > 0 || pool.getSpareSeats() > 0 || pool.getScheduledMinimumsCount() > 0);
     }
 

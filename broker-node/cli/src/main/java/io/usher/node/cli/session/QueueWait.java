@@ -71,7 +71,8 @@ final class QueueWait {
 
     private static String machine(QueueEntry entry) {
         if (!entry.getStartingHost().isEmpty()) {
-            return "; host " + Wording.id(entry.getStartingHost()) + " is starting";
+            return "; host " + Wording.id(entry.getStartingHost())
+                    + (entry.getCreating() ? " is being created" : " is starting");
         }
         return entry.getFailedHost().isEmpty()
                 ? ""

@@ -4,6 +4,7 @@ import io.usher.node.cli.option.NameConverter;
 import io.usher.node.command.setup.JoinSite.Rejoin;
 import io.usher.node.command.setup.JoinSite.Written;
 import io.usher.node.command.setup.MachineFolders.Service;
+import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.config.Address;
 import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
 import io.usher.node.enrollment.EnrollmentClient.Joined;
@@ -71,15 +72,23 @@ public final class HostJoinCommand extends JoinCommand {
                                 Optional.of(config.host().pool()))));
         List<SetupStep> steps = new ArrayList<>();
         steps.add(new JoinSite(folders, Service.AGENT, token, new JoinRequest(id, List.of(), pool), written));
-        // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
-        steps.addAll(SesmanFiles.of(folders, programs()).install());
-        steps.add(new XrdpFiles(folders, programs()).moveAway());
-        steps.addAll(new XrdpFiles(folders, programs()).disableProxies());
-        steps.addAll(new XrdpFiles(folders, programs()).allowHelperChannel());
-        steps.add(XrdpPamFile.of(folders).addRule());
-        steps.add(new PrintQueue(folders, programs()).add());
+        steps.addAll(xrdpSteps(folders, programs()));
         steps.add(start());
         return new SetupPlan(steps);
+    }
+
+    /** The part of a join that needs no site. */
+    public static List<SetupStep> xrdpSteps(MachineFolders folders, SystemPrograms programs) {
+        XrdpFiles xrdp = new XrdpFiles(folders, programs);
+        // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
+        List<SetupStep> steps =
+                new ArrayList<>(SesmanFiles.of(folders, programs).install());
+        steps.add(xrdp.moveAway());
+        steps.addAll(xrdp.disableProxies());
+        steps.addAll(xrdp.allowHelperChannel());
+        steps.add(XrdpPamFile.of(folders).addRule());
+        steps.add(new PrintQueue(folders, programs).add());
+        return steps;
     }
 
     private SetupStep start() {

@@ -8,6 +8,7 @@ import io.usher.node.cli.output.LabelText;
 import io.usher.node.cli.output.PowerText;
 import io.usher.node.cli.output.RouteText;
 import io.usher.node.cli.output.TableLayout;
+import io.usher.node.cli.output.TemplateText;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Load;
@@ -58,7 +59,7 @@ public final class HostTable {
                 SETTINGS.wide("LINGER"),
                 SETTINGS.wide("DISCONNECTED"),
                 Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
-                SETTINGS.wide("MACHINE"),
+                Column.wide("MACHINE", TemplateText::machine),
                 Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
                 Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
                 Column.wide("ETAG", Host::getEtag),
@@ -96,7 +97,8 @@ public final class HostTable {
 
     /** Why a host with an agent has no session helper, and how it gets one. */
     public static Optional<String> helperHint(Host host) {
-        if (host.getSessionHelper() || !host.getAgentlessAddress().isEmpty()) {
+        boolean isNew = host.getPower().hasClonedMachine() || host.getPower().getState() == Power.State.STATE_ABSENT;
+        if (host.getSessionHelper() || !host.getAgentlessAddress().isEmpty() || (isNew && PowerText.isNotOn(host))) {
             return Optional.empty();
         }
         String problem = host.getSessionHelperProblem();

@@ -104,7 +104,7 @@ public final class PoolTable {
     }
 
     private static String autoPower(Pool pool) {
-        return pool.getAutoPower()
+        return pool.getAutoPower() || !pool.getTemplate().isEmpty()
                 ? "min. hosts " + pool.getMinRunningHosts() + ", spare seats " + pool.getSpareSeats() + ", stop after "
                         + Wording.span(pool.getStopDelay())
                 : "off";

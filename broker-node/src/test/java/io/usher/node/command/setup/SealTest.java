@@ -1,0 +1,88 @@
+package io.usher.node.command.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.node.cli.ExitCode;
+import io.usher.node.command.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What sealing deletes and refuses. {@code TemplateStories} seals a real machine and boots its clones. */
+class SealTest {
+    private static final List<String> SECRETS = List.of(
+            "var/lib/usher-agent/client.key",
+            "var/lib/usher-agent.old/client.key",
+            "root/.config/usher/main/key",
+            "var/lib/dbus/machine-id",
+            "etc/ssh/ssh_host_ed25519_key",
+            "etc/ssl/private/ssl-cert-snakeoil.key",
+            "etc/xrdp/rsakeys.ini",
+            "var/lib/systemd/random-seed",
+            "var/lib/dhcpcd/eth0.lease",
+            "etc/krb5.keytab",
+            "var/lib/sss/db/cache_school.ldb");
+
+    @TempDir
+    private Path root;
+
+    private SampleMachine machine;
+
+    @BeforeEach
+    void install() throws IOException {
+        machine = new SampleMachine(root);
+        machine.unit("usher-first-boot.service");
+        machine.unit("usher-agent.service");
+        machine.unit("xrdp.service");
+        machine.file("etc/xrdp/xrdp.ini", "[Globals]\nport=3389\n");
+        machine.file("etc/pam.d/xrdp-sesman", "#%PAM-1.0\n@include common-auth\n");
+        machine.file("etc/machine-id", "0123456789abcdef0123456789abcdef\n");
+        machine.file("etc/ssh/sshd_config", "Port 22\n");
+        for (String secret : SECRETS) {
+            machine.file(secret, "secret");
+        }
+    }
+
+    @AfterEach
+    void end() {
+        machine.close();
+    }
+
+    private Run usher(String command) {
+        return Run.in(Map.of("PATH", root.resolve("programs").toString()), (command + " --root " + root).split(" "));
+    }
+
+    @Test
+    void itDeletesKeysAndIdsAndSwitchesOffLast() throws IOException {
+        machine.file("etc/usher/agent.yaml", "written by hand");
+
+        Run sealed = usher("host seal --yes");
+
+        assertThat(sealed.code()).as(sealed.err()).isEqualTo(ExitCode.DONE);
+        assertThat(SECRETS).noneMatch(secret -> Files.exists(root.resolve(secret)));
+        assertThat(root.resolve("etc/machine-id")).isEmptyFile();
+        assertThat(root.resolve("etc/ssh/sshd_config")).exists();
+        assertThat(root.resolve("etc/usher/agent.yaml.old")).hasContent("written by hand");
+        assertThat(root.resolve("etc/usher/sealed")).exists();
+        assertThat(machine.changes())
+                .contains("disable --now usher-agent.service", "stop systemd-random-seed.service")
+                .endsWith("enable usher-first-boot.service", "poweroff --no-block");
+    }
+
+    @Test
+    void itAsksFirstAndRefusesOnABroker() throws IOException {
+        assertThat(usher("host seal --dry-run").out()).contains("etc/krb5.keytab");
+        assertThat(usher("host seal").err()).contains("confirm with --yes");
+        machine.file("etc/usher/broker.yaml", "");
+        assertThat(usher("host seal --yes").err()).contains("it is or was a broker");
+
+        assertThat(SECRETS).allMatch(secret -> Files.exists(root.resolve(secret)));
+        assertThat(machine.changes()).isEmpty();
+    }
+}
