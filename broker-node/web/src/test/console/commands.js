@@ -21,6 +21,7 @@ import { editPool } from "./pool-form.js";
 import { trustHost } from "./host-trust.js";
 import { editPower } from "./power-form.js";
 import { resetHost, setMachine, startHost, stopHost } from "./power.js";
+import { resumePool, rollBack } from "./templates.js";
 import { edit, publish, withdraw } from "./resource-form.js";
 import { grantRole, revokeRole } from "./roles.js";
 import { editSchedule } from "./schedule-form.js";
@@ -55,7 +56,7 @@ const daily = {
   timeZone: "Europe/Berlin", steps: [{ offset: -900, action: "ACTION_DRAIN", text: "" }], batchSize: 0,
   allowBelowMinimum: false
 };
-const poweredLab = { ...lab, etag: "", stopDelay: 900, startTimeout: 300 };
+const poweredLab = { ...lab, etag: "", stopDelay: 900, startTimeout: 300, template: "", maxMachines: 0 };
 const scheduled = { scheduledMinimums: [{ window: "daily 08:00-09:00", hosts: 1 }], holidays: ["2027-01-01"] };
 
 const unbranded = { title: "", logo: "", color: "", signInNotice: "", helpDesk: "", etag: "" };
@@ -143,6 +144,9 @@ const FORMS = [
     timeZone: "Europe/Berlin", resetAfterLogOff: true, stopAgentless: true
   }],
   [editPower({ ...poweredLab, ...scheduled, autoPower: true }), { scheduledMinimums: "", holidays: "" }],
+  [editPower(poweredLab), { template: "kvm:two", maxMachines: "4" }],
+  [rollBack({ ...poweredLab, templateStatus: { rollback: { number: 1, template: "kvm:one" } } })],
+  [resumePool({ ...poweredLab, templateStatus: { restored: true } })],
   [trustHost("hosts/spare", {}, { certificateSha256: "ab".repeat(32), nla: true })],
   [grantRole(), { name: "help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],

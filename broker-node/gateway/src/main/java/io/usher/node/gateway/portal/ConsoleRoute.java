@@ -137,7 +137,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
             new ForwardedStream<>(brokers.newCall(method, asVisitor), reply).start(request);
             return Future.succeededFuture();
         }
-        boolean isTest = listed.equals(SiteConfigServiceGrpc.getTestSiteConfigMethod());
+        boolean isTest = listed.equals(SiteConfigServiceGrpc.getTestSiteConfigMethod())
+                || listed.equals(PoolServiceGrpc.getCheckTemplateMethod());
         var call = brokers.callAsync(method, request, isTest ? TEST_TIMEOUT : brokers.timeout(), asVisitor);
         return exchange.after(call).transform(answer -> {
             if (answer.succeeded()) {

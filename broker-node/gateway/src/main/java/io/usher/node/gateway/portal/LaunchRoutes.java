@@ -142,7 +142,7 @@ final class LaunchRoutes {
     /** What the user waits for, without the name of a host; empty for a seat. */
     private static String machine(QueueEntry entry) {
         if (!entry.getStartingHost().isEmpty()) {
-            return "starting";
+            return entry.getCreating() ? "creating" : "starting";
         }
         if (entry.getHostsUnhealthy()) {
             return "unhealthy";

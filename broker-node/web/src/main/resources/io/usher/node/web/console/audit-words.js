@@ -42,6 +42,7 @@ const SENTENCES = {
   PromoteBroker: () => "asked for a change of the primary",
   RaiseFeatureLevel: () => "raised the site's feature level",
   RecordLead: (entry) => `broker ${name(entry, "brokers/")} became the primary`,
+  ResumePool: (entry) => `resumed ${things(entry, "pools/")}`,
   RedeemJoinToken: (entry) => `enrolled ${value(entry, "joined") || "a machine or user"}`,
   RequestActions: (entry) =>
     `${ACTIONS[value(entry, "action").split(" ")[0]] ?? "requested an action on"} ${things(entry, "hosts/")}`,

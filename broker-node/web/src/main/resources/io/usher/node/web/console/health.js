@@ -1,5 +1,6 @@
 // Finds the problems of the site in its figures, and describes them in sentences.
 import { conditionTroubles } from "./conditions.js";
+import { pausedRemark } from "./templates.js";
 import { clock, count, id, many } from "./words.js";
 
 // Log entries: a larger lag is more than a short pause.
@@ -108,6 +109,7 @@ export function remarks(pool) {
       && { level: waiting ? "bad" : "warning", text: `full${waiting}` },
     pool.failedHostCount > 0
       && { level: "warning", text: `${many(pool.failedHostCount, "host")} failed to start or stop` },
+    pausedRemark(pool),
     pool.unhealthyHostCount > 0 && { level: "warning", text: `${many(pool.unhealthyHostCount, "host")} unhealthy` },
     pool.lostHostCount > 0 && { level: "warning", text: `${many(pool.lostHostCount, "host")} lost` },
     pool.openHostCount + pool.startingHostCount < pool.minOpenHosts

@@ -4,7 +4,7 @@ import { offer } from "./dialog.js";
 import { drain, open, removeHost } from "./drain.js";
 import { settingsButtons } from "./host-forms.js";
 import { trustButton } from "./host-trust.js";
-import { isNotOn, machineButtons, powerButtons } from "./power.js";
+import { isNotOn, isRemovable, machineButtons, powerButtons } from "./power.js";
 
 /**
  * @typedef {import("./power.js").Host & { pool: string, logonControl: string, agentlessAddress: string,
@@ -27,6 +27,6 @@ export function hostButtons(host, pools) {
     isUp && host.sessionCount > 0
       && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
     settingsButtons(host, pools), machineButtons(host),
-    isUp ? offer("Restart", restart(host)) : offer("Remove", removeHost(host))
+    isUp ? offer("Restart", restart(host)) : isRemovable(host) && offer("Remove", removeHost(host))
   ];
 }

@@ -7,13 +7,17 @@ import { newPool } from "./drain.js";
 import { timeoutText } from "./kinds.js";
 import { deletePool, editPool, isDedicated } from "./pool-form.js";
 import { editPower, powerSummary } from "./power-form.js";
+import { templatesCard } from "./templates.js";
 import { count, id, word } from "./words.js";
 
 /**
  * @typedef {{ seatCount: number, hostCount: number, lostHostCount: number, offHostCount: number,
  *   startingHostCount: number, failedHostCount: number }} Counts
  */
-/** @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool & Counts} Pool */
+/**
+ * @typedef {import("./pool-form.js").Pool & import("./power-form.js").Pool & import("./templates.js").Pool & Counts}
+ *   Pool
+ */
 /** @typedef {import("./pool-form.js").Defaults} Defaults */
 
 // Applies where neither the pool nor the site has a value.
@@ -44,7 +48,8 @@ export function show(defaults, { pools, hasMorePools }) {
       pools.length > 0
         ? table("Pool settings", [...wrapped, buttons], pools, (/** @type {Pool} */ { name }) => name)
         : remark("No pools yet."),
-      hasMorePools && remark("The site has more pools than this page shows."))
+      hasMorePools && remark("The site has more pools than this page shows.")),
+    templatesCard(pools)
   ];
 }
 

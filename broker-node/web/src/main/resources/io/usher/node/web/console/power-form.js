@@ -19,6 +19,8 @@ import { id, many } from "./words.js";
  * @property {number} startTimeout
  * @property {boolean} resetAfterLogOff
  * @property {boolean} stopAgentless
+ * @property {string} template
+ * @property {number} maxMachines
  */
 /** @typedef {Settings & { name: string, etag: string }} Pool */
 
@@ -31,10 +33,12 @@ const MINIMUMS = {
     all.length > 0 ? all.map(({ window, hosts }) => option(flag, `${window}=${hosts}`)) : "--no-scheduled-minimums"
 };
 
-const when = (/** @type {Settings} */ values) => values.autoPower;
+const when = (/** @type {Settings} */ values) => values.autoPower || values.template !== "";
 
 export const POWER_SETTINGS = declared("Pool", {
-  autoPower: {}, minRunningHosts: { when },
+  template: { hint: "To create hosts from a sealed machine: DRIVER:ID, such as kvm1:debian-xfce." },
+  maxMachines: { when: (values) => values.template !== "" },
+  autoPower: { when: (values) => values.template === "" }, minRunningHosts: { when },
   spareSeats: { when, hint: "Free seats that are kept ready, so that users need not wait for a start." },
   stopDelay: { when, hint: "How long a host keeps running after it was last needed, such as 15m or 2h." },
   scheduledMinimums:
@@ -65,12 +69,14 @@ export function editPower(pool) {
  * The settings in a few words.
  * @param {Settings} pool
  */
-export function powerSummary({ autoPower, minRunningHosts, spareSeats, scheduledMinimums, resetAfterLogOff }) {
+export function powerSummary(pool) {
+  const { autoPower, template, minRunningHosts, spareSeats, scheduledMinimums, resetAfterLogOff } = pool;
   const automatic = [
-    "automatic", minRunningHosts > 0 && `at least ${many(minRunningHosts, "host")}`,
+    template ? "from a template" : "automatic", minRunningHosts > 0 && `at least ${many(minRunningHosts, "host")}`,
     spareSeats > 0 && many(spareSeats, "spare seat"), scheduledMinimums.length > 0 && "scheduled"
   ];
-  return [...autoPower ? automatic : ["manual"], resetAfterLogOff && "reset after log-off"].filter(Boolean).join(", ");
+  return [...autoPower || template ? automatic : ["manual"], resetAfterLogOff && "reset after log-off"]
+    .filter(Boolean).join(", ");
 }
 
 /** @param {string} line */
@@ -90,6 +96,9 @@ function minimumOf(line) {
 function consequences(before, after) {
   const switchedOn = (/** @type {keyof Settings} */ field) => after[field] && !before[field];
   return [
+    after.template !== before.template && (after.template
+      ? "One trial clone is created first. Once it is healthy, empty hosts of other versions are replaced."
+      : "The pool's machines are deleted once they are empty. Personal desktops are kept."),
     switchedOn("autoPower") && `Hosts that are not needed for ${durationText(after.stopDelay)} will be stopped. `
       + "New sessions go to the hosts that keep running.",
     before.autoPower && !after.autoPower && "Hosts that are off stay off until you start them.",

@@ -7,7 +7,11 @@ import { option, optional } from "./shell.js";
 import { clock, id, many, plain, span, word } from "./words.js";
 
 /** @typedef {{ action: string, reason: string, failureTime: number, count: number }} Failure */
-/** @typedef {{ state: string, stateTime: number, cause: string, failure: Failure, idleTime: number | null }} Power */
+/** @typedef {{ machine: string, version: number, template: string, personal: boolean, failed: boolean }} Clone */
+/**
+ * @typedef {{ state: string, stateTime: number, cause: string, failure: Failure, idleTime: number | null,
+ *   clonedMachine: Clone }} Power
+ */
 /**
  * @typedef {{ name: string, etag: string, state: string, machine: string, power: Power, sessionCount: number,
  *   load?: { logins: number } }} Host
@@ -17,8 +21,23 @@ import { clock, id, many, plain, span, word } from "./words.js";
 const MAX_FAILED_HOSTS = 3;
 
 /** @param {Host} host */
-export function isNotOn({ machine, power }) {
-  return machine !== "" && power.state !== "STATE_ON";
+function isFromTemplate({ power }) {
+  return power.state === "STATE_ABSENT" || power.clonedMachine.version > 0;
+}
+
+/**
+ * A pool keeps its own hosts, unless an administrator gives up a machine that cannot be deleted.
+ * @param {Host} host
+ */
+export function isRemovable(host) {
+  return !isFromTemplate(host) || host.power.failure.action === "ACTION_DELETE";
+}
+
+const hasPower = (/** @type {Host} */ host) => host.machine !== "" || isFromTemplate(host);
+
+/** @param {Host} host */
+export function isNotOn(host) {
+  return hasPower(host) && host.power.state !== "STATE_ON";
 }
 
 /**
@@ -26,6 +45,9 @@ export function isNotOn({ machine, power }) {
  * @param {Host} host
  */
 export function powerState({ power }) {
+  if (power.state === "STATE_ABSENT") {
+    return state("notice", word("Power.State", power.state));
+  }
   return power.state === "STATE_FAILED"
     ? state("bad", `failed to ${plain(power.failure.action, "ACTION_")}`)
     : state("notice", `${word("Power.State", power.state)} for ${span((now() - power.stateTime) / 1000)}`);
@@ -35,10 +57,14 @@ export function powerState({ power }) {
  * Pairs of a name and a value; an empty value is not shown.
  * @param {Host} host
  */
-export function powerFacts({ machine, power, sessionCount, load }) {
+export function powerFacts(host) {
+  const { machine, power, sessionCount, load } = host;
+  const { clonedMachine: clone } = power;
   const cause = word("Power.Cause", power.cause);
-  return machine === "" ? [] : [
-    ["Machine", machine],
+  return !hasPower(host) ? [] : [
+    ["Machine", machine || clone.machine],
+    ["Template", clone.version > 0 ? [`version ${clone.version} (${clone.template})`,
+      clone.personal && "personal desktop", clone.failed && "failed"].filter(Boolean).join(", ") : ""],
     ["Power", power.state === "STATE_FAILED" ? "" : `${word("Power.State", power.state)}${cause && `, ${cause}`}`],
     ["Kept running by", sessionCount === 0 && load?.logins ? `${many(load.logins, "login")} outside Usher` : ""],
     ["Not needed since", power.idleTime ? clock(power.idleTime) : ""]
@@ -77,8 +103,12 @@ export async function readFailedHosts({ waiting, decisions: [latest] }) {
  * @param {Host} host
  */
 export function powerButtons(host) {
-  const { machine, power } = host;
-  const isSettled = machine !== "" && ["STATE_ON", "STATE_OFF", "STATE_FAILED"].includes(power.state);
+  const { power } = host;
+  if (power.state === "STATE_ABSENT") {
+    return [offer("Create", createHost(host))];
+  }
+  const isSettled = hasPower(host) && !power.clonedMachine.failed
+    && ["STATE_ON", "STATE_OFF", "STATE_FAILED"].includes(power.state);
   return isSettled && [
     (power.state !== "STATE_ON" || host.state !== "STATE_UP") && offer("Start", startHost(host)),
     power.state !== "STATE_OFF" && host.sessionCount === 0 && offer("Stop", stopHost(host))
@@ -90,6 +120,10 @@ export function powerButtons(host) {
  * @param {Host} host
  */
 export function machineButtons(host) {
+  if (isFromTemplate(host)) {
+    const isEmpty = host.power.state !== "STATE_ABSENT" && host.sessionCount === 0;
+    return [isEmpty && offer("Delete machine", deleteClone(host))];
+  }
   return [
     host.machine !== "" && host.sessionCount === 0 && offer("Reset", resetHost(host)),
     offer("Set machine", setMachine(host))
@@ -103,6 +137,24 @@ export function startHost({ name }) {
     about: "Switches the machine on. It gets users when its agent has registered.",
     request: () => ({ name }),
     command: () => ["host", "start", id(name)]
+  };
+}
+
+/** @param {{ name: string }} host */
+function createHost({ name }) {
+  return {
+    ...startHost({ name }), title: `Create the machine of ${id(name)}`, verb: "Create",
+    done: `${id(name)} is being created.`,
+    about: "Creates a machine from the pool's template. The pool deletes it again when it is not needed."
+  };
+}
+
+/** @param {{ name: string }} host */
+function deleteClone({ name }) {
+  return {
+    ...resetHost({ name }), title: `Delete machine of ${id(name)}`, verb: "Delete",
+    done: `The machine of ${id(name)} is being deleted.`,
+    about: "Deletes the machine with all files on it. The pool creates a new one when it needs it."
   };
 }
 

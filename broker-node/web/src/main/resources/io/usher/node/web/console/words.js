@@ -22,6 +22,9 @@ export const WORDS = {
     "STATE_STARTING": "starting",
     "STATE_STOPPING": "stopping",
     "STATE_RESETTING": "resetting",
+    "STATE_ABSENT": "not created",
+    "STATE_CREATING": "creating",
+    "STATE_DELETING": "deleting",
     "STATE_FAILED": "failed"
   },
   "HealthProblem.Cause": {
@@ -46,6 +49,8 @@ export const WORDS = {
     "CAUSE_MINIMUM": "for the pool's minimum",
     "CAUSE_IDLE": "not needed",
     "CAUSE_MAINTENANCE": "started for a schedule",
+    "CAUSE_TEMPLATE": "for the pool's template",
+    "CAUSE_FAILURE": "after a failure",
     "CAUSE_LOG_OFF": "reset after log-off"
   },
   "LogonControl": {

@@ -25,6 +25,8 @@ function insist(attempt) {
 function showWait({ position, machine }, kind) {
   if (machine === "starting") {
     showProgress(text(kind === "application" ? "startingComputer" : "startingDesktop"), text("startingAdvice"));
+  } else if (machine === "creating") {
+    showProgress(text(kind === "application" ? "creatingComputer" : "creatingDesktop"), text("startingAdvice"));
   } else {
     const advice = { failed: "startFailed", unhealthy: "waitingForRepair" }[machine] ?? "waiting";
     showProgress(text("position", { position }), text(advice));
