@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
     PackageStories.class,
     PowerStories.class,
     PrintStories.class,
+    TemplateStories.class,
     SiteLossStories.class,
     SiteSecurityStories.class,
     SoundStories.class,

@@ -94,6 +94,14 @@ final class Hypervisor {
             virsh snapshot-create-as guest clean
             """;
 
+    private static final String REMOVE_GUEST = """
+            virsh list --name | xargs -r virsh destroy
+            virsh undefine --snapshots-metadata guest
+            virsh pool-list --name | xargs -r virsh pool-destroy
+            rm -f $DISK*
+            systemctl stop lab-libvirtd
+            """;
+
     /** The guest's whole system, a boot sector: it counts its boots on its disk, and obeys the power button. */
     private static final String BOOT_CODE = String.join(
             "",
@@ -130,6 +138,7 @@ final class Hypervisor {
               drivers:
                 - {name: kvm, libvirt: 'qemu+ssh://usher-power@$ADDRESS/system'}
                 - {name: box, script: [ssh, root@$ADDRESS]}
+                - {name: nest, script: [ssh, root@nest]}
                 - {name: lan, wake-on-lan: '10.99.0.255:9'}
             END
             systemctl restart --no-block usher-broker
@@ -182,13 +191,16 @@ final class Hypervisor {
 
     /** As {@code power-drivers.md} describes for UEFI guests. */
     void replaceSnapshotWithBaseImage() {
-        run(
-                server,
-                "virsh snapshot-delete guest clean; mv $DISK{,.clean}; virsh pool-create-as default dir --target ${DISK%/*}");
+        run(server, "virsh snapshot-delete guest clean; mv $DISK{,.clean}");
+        createStoragePool();
+    }
+
+    void createStoragePool() {
+        run(server, "virsh pool-create-as default dir --target ${DISK%/*}");
     }
 
     void removeGuest() {
-        run(server, "virsh destroy guest; virsh undefine --snapshots-metadata guest; systemctl stop lab-libvirtd");
+        run(server, REMOVE_GUEST);
     }
 
     void removeContainer() {
@@ -235,7 +247,11 @@ final class Hypervisor {
 
     /** How often the guest has booted from the disk that it has now. */
     int bootsOfGuest() {
-        String dump = server.type("qemu-io --read-only --force-share -c 'read -v 256 1' " + DISK);
+        return boots(DISK);
+    }
+
+    int boots(String disk) {
+        String dump = server.type("qemu-io --read-only --force-share -c 'read -v 256 1' " + disk);
         return Integer.parseInt(dump.split(" +", 3)[1], 16);
     }
 

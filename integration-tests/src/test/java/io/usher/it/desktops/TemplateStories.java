@@ -1,0 +1,204 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.ContainerHost.HOLD;
+import static io.usher.it.desktops.ContainerHost.HOMES;
+import static io.usher.it.desktops.ContainerHost.MACHINES;
+import static io.usher.it.desktops.InstalledSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.usher.it.fixture.Stories;
+import io.usher.proto.v1.GetHostResponse;
+import io.usher.proto.v1.GetPoolResponse;
+import io.usher.proto.v1.GetSiteResponse;
+import io.usher.proto.v1.Host;
+import io.usher.proto.v1.TemplateStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Packaged brokers create real machines from a template, and delete them. */
+@Stories
+@Tag("desktops")
+class TemplateStories {
+    private static final String IDENTITY =
+            "sha256sum /etc/machine-id /etc/xrdp/{key.pem,rsakeys.ini} /etc/ssh/ssh_host_ed25519_key";
+
+    private final InstalledSite site;
+
+    TemplateStories(InstalledSite site) {
+        this.site = site;
+        site.usher("pool create lab");
+        site.afterStory(() -> site.usher("pool delete lab --yes"));
+    }
+
+    @Test
+    void aClickCreatesAHostAlthoughThePrimaryDiesAndANewVersionReplacesIt() throws Exception {
+        LabUser user = site.newUser();
+        ContainerHost nest = new ContainerHost(site, user);
+        nest.sealTemplate("one");
+        List<String> foreign = addForeignContainers(nest);
+        site.usher("resource create on-demand --pool lab");
+        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
+        site.usher("pool update lab --template nest:one --max-machines 2 --stop-delay 0s");
+        until(
+                "the trial has passed, and its clone is gone",
+                () -> status().hasCurrent() && status().getMachineCount() == 0);
+        assertThat(nest.files()).isEqualTo(foreign);
+        site.usher("pool update lab --stop-delay 15m");
+
+        RunningScript browser = clickAndKillThePrimary(nest, user, foreign);
+        until("the user has a desktop", () -> Files.exists(nest.server().file(HOMES + user.name() + "/kept")));
+        String first = container("lab-001");
+        assertThat(status().getMachineCount()).isOne();
+        assertThat(nest.files()).hasSize(foreign.size() + 4);
+
+        nest.server().type("cp -a " + MACHINES + "{one,two} && cp /etc/systemd/nspawn/{one,two}.nspawn");
+        site.runInBrowser("templates.mjs", InstalledSite.SHARED_PORTAL, "lab", "nest:two", "nest:lab-002-0badc0de");
+        assertThat(status().getCurrent().getNumber()).isEqualTo(2);
+        assertThat(host("lab-001").getSessionCount()).isOne();
+        assertThatTheyAreDistinctMachines(nest, first, container("lab-002"), user);
+
+        nest.server().type("touch " + HOMES + "go");
+        browser.awaitSuccess();
+        until("the old machine is gone", () -> status().getOutdatedCount() == 0);
+        assertThat(nest.files()).noneMatch(file -> file.contains(first));
+        assertThat(host("lab-002").getState()).isEqualTo(Host.State.STATE_UP);
+
+        removeTemplate();
+        assertThat(nest.files()).isEqualTo(foreign);
+        nest.server().type("cd " + MACHINES + " && ls lab-001/precious lab-002-0badc0de/precious one/etc/usher/sealed");
+    }
+
+    /** One has the name of a host. The other has this site's mark, as after a restore. */
+    private List<String> addForeignContainers(ContainerHost nest) throws Exception {
+        String id = read("site get", GetSiteResponse.newBuilder()).getSite().getSiteId();
+        nest.server()
+                .type("cd " + MACHINES + " && mkdir lab-001 lab-002-0badc0de && touch lab-{001,002-0badc0de}/precious"
+                        + " && echo usher:" + id
+                        + ":lab-002:0badc0de-0000-4000-8000-000000000000 >lab-002-0badc0de.mark");
+        assertThat(site.attempt("pool check lab --template nest:lab-001").output())
+                .contains("is not sealed");
+        assertThat(site.attempt("pool check lab --template nest:one").output())
+                .contains("has passed", "nest:lab-002-0badc0de");
+        return nest.files();
+    }
+
+    /** The machine exists with the first primary's token, but the log does not know that it is complete. */
+    private RunningScript clickAndKillThePrimary(ContainerHost nest, LabUser user, List<String> foreign)
+            throws Exception {
+        LabServer primary = site.primary();
+        int survivor = (site.brokers().indexOf(primary) + 1) % site.brokers().size();
+        nest.server().type("touch " + HOLD);
+        String line = "touch kept; until test -e /home/go; do sleep 1; done; exit";
+        RunningScript browser = site.startBrowser(
+                "on-demand.mjs", site.portal(survivor), user.name(), user.password(), line, "Setting up a new desktop");
+        browser.awaitOutput("starting");
+        until(
+                "the machine exists",
+                () -> nest.files().stream()
+                        .anyMatch(file -> file.matches("lab-001-[0-9a-f]{8}") && !foreign.contains(file)));
+        assertThat(host("lab-001").getPower().getState().name()).isEqualTo("STATE_CREATING");
+        primary.type("systemctl kill --signal KILL usher-broker");
+        site.afterStory(() -> primary.type("systemctl start usher-broker"));
+        nest.server().type("rm " + HOLD);
+        return browser;
+    }
+
+    private static void assertThatTheyAreDistinctMachines(
+            ContainerHost nest, String first, String second, LabUser user) {
+        assertThat(nest.typeIn(second, IDENTITY).lines())
+                .hasSize(4)
+                .doesNotContainAnyElementsOf(
+                        nest.typeIn(first, IDENTITY).lines().toList());
+        assertThat(nest.typeIn(second, "cat /etc/seen-by-hook; ls /etc/usher"))
+                .contains("lab-002.school.example")
+                .doesNotContain("seed", "sealed");
+        assertThat(nest.typeIn(
+                        second, "echo %s | runuser -u nobody -- su - %s -c ls".formatted(user.password(), user.name())))
+                .as("the directory's password and the shared home")
+                .contains("kept");
+    }
+
+    /** The guest has no agent, so its trial never ends. */
+    @Test
+    void libvirtCreatesAndDeletesALinkedAndAFullClone() throws Exception {
+        Hypervisor hypervisor = site.spare();
+        hypervisor.setUp(site.brokers());
+        hypervisor.createGuest();
+        site.afterStory(hypervisor::removeGuest);
+        assertThat(site.attempt("pool check lab --template kvm:guest").output())
+                .contains("not found in a storage pool");
+        hypervisor.createStoragePool();
+        assertThat(site.usher("pool check lab --template kvm:guest")).contains("has passed");
+
+        assertThat(createAndDelete(hypervisor, "off")).contains("backing file:");
+        assertThat(createAndDelete(hypervisor, "user")).doesNotContain("backing file:");
+        assertThat(hypervisor.bootsOfGuest())
+                .as("boots from the template's disk")
+                .isZero();
+    }
+
+    /** Returns what qemu-img says about the clone's disk. */
+    private String createAndDelete(Hypervisor hypervisor, String dedication) throws Exception {
+        LabServer server = hypervisor.server();
+        site.usher("pool update lab --template kvm:guest --max-machines 1 --dedicated " + dedication);
+        until("a clone runs", () -> server.type("virsh list --name").contains("lab-001-"));
+        String domain = container("lab-001");
+        String disk = server.type("virsh -q domblklist " + domain + " | awk '{ print $2 }'")
+                .strip();
+        until("it has booted from its own disk", () -> hypervisor.boots(disk) == 1);
+        assertThat(server.type("virsh dumpxml " + domain)).contains("<entry name='serial'>lab-001 usher_", "mark=");
+        String image = server.type("qemu-img info --force-share " + disk);
+
+        site.usher("pool update lab --no-template");
+        site.usher("host reset lab-001 --yes");
+        awaitNoHosts();
+        assertThat(server.type("virsh list --all --name; ls /var/lib/guests")
+                        .strip()
+                        .split("\\s+", -1))
+                .containsExactly("guest", "guest.qcow2");
+        return image;
+    }
+
+    private void removeTemplate() {
+        site.usher("pool update lab --no-template");
+        awaitNoHosts();
+    }
+
+    private void awaitNoHosts() {
+        until(
+                "the pool has no hosts",
+                () -> read("pool get lab", GetPoolResponse.newBuilder())
+                                .getPool()
+                                .getHostCount()
+                        == 0);
+    }
+
+    private String container(String host) throws IOException {
+        return host(host).getPower().getClonedMachine().getMachine().replaceFirst(".*:", "");
+    }
+
+    private TemplateStatus status() throws IOException {
+        return read("pool get lab", GetPoolResponse.newBuilder()).getPool().getTemplateStatus();
+    }
+
+    private Host host(String id) throws IOException {
+        return read("host get " + id, GetHostResponse.newBuilder()).getHost();
+    }
+
+    private <B extends Message.Builder> B read(String command, B response) throws IOException {
+        JsonFormat.parser().merge(site.usher(command + " -o json"), response);
+        return response;
+    }
+
+    private static void until(String what, Callable<Boolean> condition) {
+        await(what).atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).until(condition);
+    }
+}
