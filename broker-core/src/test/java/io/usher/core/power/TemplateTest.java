@@ -74,6 +74,23 @@ class TemplateTest {
     }
 
     @Test
+    void aLoginAfterTheOrderKeepsALostCloneUntilAnAdministratorDeletesIt() {
+        pool(1, "", "");
+        farm.accept("ControlHostPower host=lab-001 action=RESET");
+        farm.guest("lab-001").logInBySsh();
+        farm.guest("lab-001").fallSilent();
+
+        farm.driveAll();
+        farm.review();
+        assertThat(farm.states()).containsExactly(ON);
+
+        farm.guest("lab-001").logOffAll();
+        farm.accept("ControlHostPower host=lab-001 action=RESET");
+        farm.driveAll();
+        assertThat(farm.states()).containsExactly(ABSENT);
+    }
+
+    @Test
     void startsAMachineThatIsOffBeforeItCreatesOne() {
         pool(3, "maxSessions=1", "");
         farm.accept("ControlHostPower host=lab-003 action=START");

@@ -41,9 +41,15 @@ public final class PowerChanges {
         this.now = now;
     }
 
-    /** Whether a user may be working on the host. One that is up may still run sessions that it has to end. */
+    /**
+     * Whether a user may be working on the host. One that is up may still run sessions that it has to end. A login that
+     * was reported after the order for a deletion counts even if the host has been lost since.
+     */
     boolean isInUse(Host host) {
-        return view.seats(host.id()).taken() > 0 || (host.isUp() && !isEmpty(host));
+        return view.seats(host.id()).taken() > 0
+                || (host.isUp() && !isEmpty(host))
+                || (host.powerState() == PowerState.DELETING
+                        && host.status().load().logins() > 0);
     }
 
     /** Whether it has no session, and nobody was logged in by other means at its latest report. */
@@ -98,7 +104,9 @@ public final class PowerChanges {
             return deleted(host);
         }
         HostPower power = power(host);
-        return host.with(
+        // An administrator who deletes a lost clone has decided that its last logins do not count.
+        Host ordered = action == PowerAction.DELETE && !host.isUp() ? switchedOff(host) : host;
+        return ordered.with(
                 switch (action) {
                     case START -> power.in(PowerState.STARTING, cause, now, position);
                     // Otherwise the start that follows a reset would undo the stop.
