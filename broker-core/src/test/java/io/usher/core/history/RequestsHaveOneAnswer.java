@@ -32,7 +32,7 @@ final class RequestsHaveOneAnswer implements Invariant {
         Optional<Answered> known = Optional.ofNullable(answered.get(request));
         boolean inTime =
                 known.isPresent() && now.epochMillis() - known.get().time().epochMillis() <= WINDOW_MILLIS;
-        if (inTime && known.get().command().equals(t.step().command())) {
+        if (inTime && known.get().command().asked().equals(t.step().command().asked())) {
             assertThat(reply).as("answer of %s", request).isEqualTo(known.get().reply());
         } else if (inTime) {
             assertThat(reply)
