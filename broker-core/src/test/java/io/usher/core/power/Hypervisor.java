@@ -15,10 +15,10 @@ import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.Presence;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,7 +36,7 @@ final class Hypervisor {
     static final String BROKEN = "broken";
 
     private final Farm farm;
-    private final SortedMap<String, Clone> clones = new TreeMap<>();
+    private final NavigableMap<String, Clone> clones = new TreeMap<>();
 
     /** The ids of other people's machines. */
     private final SortedSet<String> foreign = new TreeSet<>();

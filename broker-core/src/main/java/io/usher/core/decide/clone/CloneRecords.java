@@ -52,7 +52,7 @@ public final class CloneRecords {
         this.now = now;
     }
 
-    /** @param hosts of the pool, as the review leaves them */
+    /** Adds or removes absent hosts to meet the maximum, given the pool's hosts as the review leaves them. */
     public List<Event> adjust(Pool pool, Collection<Host> hosts) {
         long missing = pool.settings().powerPolicy().machineLimit()
                 - hosts.stream().filter(Host::isFromTemplate).count();

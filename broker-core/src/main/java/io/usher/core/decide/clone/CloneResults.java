@@ -32,7 +32,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
         hosts = List.copyOf(hosts);
     }
 
-    /** @param found all hosts of the pool */
+    /** Evaluates the clones among all hosts of the pool. */
     public static CloneResults of(BrokerView view, LogTime now, Pool pool, Collection<Host> found) {
         Pool latest = pool;
         OptionalInt sessionLimit = found.stream()

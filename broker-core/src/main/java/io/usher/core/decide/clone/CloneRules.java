@@ -46,7 +46,7 @@ public final class CloneRules {
                 .map(power -> refuse(host, "it has a machine; run 'usher host reset', or lower --max-machines"));
     }
 
-    /** @param advice why the request cannot be carried out, or what to do instead */
+    /** The advice says why the request cannot be carried out, or what to do instead. */
     public static Ruling refuse(Host host, String advice) {
         return Ruling.refuse(RefusalReason.HOST_FROM_TEMPLATE, "host", host.id(), "advice", advice);
     }

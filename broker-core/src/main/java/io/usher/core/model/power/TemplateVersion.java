@@ -17,7 +17,7 @@ public record TemplateVersion(int number, Machine template, Optional<PowerFailur
         return failure.filter(latest -> latest.count() >= MAX_FAILURES).isPresent();
     }
 
-    /** @param usersWait keeps the pause short, since an outage of the hypervisor may have ended */
+    /** Waiting users keep the pause short, since an outage of the hypervisor may have ended. */
     public boolean isPaused(LogTime now, boolean usersWait) {
         return isFailing()
                 && failure.map(latest -> usersWait ? latest.shortestPauseEnds() : latest.pauseEnds())

@@ -72,7 +72,7 @@ record PowerTask(
 
     /** Whether both may call the driver for the same machine. Clones of one template are created side by side. */
     boolean conflictsWith(PowerTask other) {
-        return goal == Goal.CREATE || other.goal == Goal.CREATE
+        return (goal == Goal.CREATE || other.goal == Goal.CREATE)
                 ? host.equals(other.host)
                 : machine.equals(other.machine);
     }
