@@ -20,7 +20,7 @@ final class PowerErrors {
                 "HOST_POWER_BUSY",
                 conflict("the machine of host {host} is being stopped or reset; try again when that is over"),
                 "HOST_FROM_TEMPLATE",
-                conflict("host {host} is created from the template of its pool: {advice}"),
+                conflict("host {host} is created from the template of its pool; {advice}"),
                 "MACHINE_IN_USE",
                 conflict("machine {machine} belongs to host {host}; remove it from that host first"),
                 "MACHINE_FAILED",
