@@ -238,11 +238,12 @@ final class ServerOptions {
             "power.drivers",
             new ListType<>(new DriverType()),
             "[{name: office, wake-on-lan: '10.0.5.255:9'}]",
-            "Drivers that start, stop, reset and clone the machines of hosts. Each has a name and one of",
-            "libvirt (a URI), proxmox (a URL), wake-on-lan (a broadcast address) and script (a program).",
-            "Optional keys are timeout (30s for each call), concurrency (4 calls at a time) and, for libvirt",
-            "and proxmox, snapshot (clean). proxmox also has token-file, and optionally ca and pool (usher).",
-            "Use the same list on every broker, since the current primary calls them.");
+            "Drivers that start, stop, reset and clone the machines of hosts. Each has a name and one",
+            "of libvirt (a URI), proxmox (a URL), wake-on-lan (a broadcast address) and script (a",
+            "program). Optional keys are timeout (30s for each call), concurrency (4 calls at a time)",
+            "and, for libvirt and proxmox, snapshot (clean). proxmox also has token-file, and",
+            "optionally ca and pool (usher). Use the same list on every broker, since the current",
+            "primary calls them.");
 
     static final Option<LogThreshold> LOG_LEVEL = Option.withDefault(
             "log.level",
