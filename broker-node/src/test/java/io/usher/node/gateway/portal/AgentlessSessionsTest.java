@@ -49,6 +49,8 @@ class AgentlessSessionsTest {
         broker.usher("host drain h1");
         // Downloading the file has reserved a seat on h1.
         broker.usher("session reset --yes --user=tunnel");
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> !broker.usher("session list").contains("tunnel"));
         broker.usher("host add 127.0.0.1:" + host + " --id=win --pool=office --agentless");
         int port = FreePorts.next(2);
         other = GatewayProcess.start(paths.site.gateway("""
