@@ -65,14 +65,6 @@ final class Presence {
     /** When each desktop without an arrived user was first seen, by key. */
     private final Map<String, Duration> unknownSessions = new TreeMap<>();
 
-    /**
-     * An admitted user.
-     *
-     * @param since when the time limit for the desktop begins
-     * @param at when the user was admitted
-     */
-    private record Arrival(String user, Duration since, Duration at) {}
-
     private record UnnamedArrival(Fingerprint user, Duration until) {}
 
     static Presence of(AgentSettings settings) {
@@ -106,7 +98,7 @@ final class Presence {
 
     /** Records an admitted user, whose desktop may exist already if the brokers' answer came late. */
     void arrived(SessionId session, String user, Duration now) {
-        arrivals.put(session, new Arrival(user, now, now));
+        arrivals.put(session, new Arrival(user, now, now, sessionOfKey.containsValue(session)));
         observed.stream().flatMap(List::stream).forEach(this::bindToArrival);
     }
 
@@ -182,7 +174,7 @@ final class Presence {
     /** Records that a client has disconnected: from now on its desktop has to appear within the time limit. */
     void left(SessionId session, Duration now) {
         connected.remove(session);
-        arrivals.computeIfPresent(session, (same, arrival) -> new Arrival(arrival.user(), now, arrival.at()));
+        arrivals.computeIfPresent(session, (same, arrival) -> arrival.leftAt(now));
         if (!connected.contains(session)) {
             clientEnds.remove(session);
             superseded.remove(session);
@@ -307,6 +299,11 @@ final class Presence {
         arrivals.entrySet()
                 .removeIf(arrival -> now.minus(arrival.getValue().since()).compareTo(arrivalLimit) > 0
                         && !connected.contains(arrival.getKey())
+                        && !isExpectedBack(arrival.getKey()));
+        // A user who returns and logs off between two observations is never seen at the desktop.
+        arrivals.entrySet()
+                .removeIf(arrival -> arrival.getValue().hasReturnedAndLeft()
+                        && !isHere(arrival.getKey())
                         && !isExpectedBack(arrival.getKey()));
         unnamed.values().removeIf(arrival -> now.compareTo(arrival.until()) > 0);
     }

@@ -108,12 +108,40 @@ class PresenceTest {
     }
 
     @Test
+    void forgetsAUserWhoReturnsAndLogsOffBetweenTwoObservations() {
+        returnToTheDesktop();
+
+        presence.left(SESSION, NOW.plusMillis(500));
+        presence.observe(List.of(), NOW.plusSeconds(1));
+
+        assertThat(presence.entries()).isEmpty();
+    }
+
+    @Test
+    void keepsAReturningUserWhoseDesktopEndsBeforeTheLogon() {
+        returnToTheDesktop();
+
+        presence.observe(List.of(), NOW.plusSeconds(1));
+
+        assertThat(presence.entries())
+                .extracting(ConnectRequest.InventoryEntry::getState)
+                .containsExactly(ConnectRequest.InventoryEntry.State.STATE_ARRIVING);
+    }
+
+    @Test
     void tellsOfEachKeyOnce() {
         presence.observe(List.of(desktop(ObservedState.ACTIVE), desktop(ObservedState.DISCONNECTED)), NOW);
 
         assertThat(presence.entries())
                 .extracting(ConnectRequest.InventoryEntry::getState)
                 .containsExactly(ConnectRequest.InventoryEntry.State.STATE_ACTIVE);
+    }
+
+    private void returnToTheDesktop() {
+        presence.observe(List.of(desktop(ObservedState.DISCONNECTED)), NOW);
+        presence.bind("xrdp-10-1", SESSION);
+        presence.arrived(SESSION, "alice", NOW);
+        presence.connected(SESSION);
     }
 
     private static ObservedSession desktop(ObservedState state) {
