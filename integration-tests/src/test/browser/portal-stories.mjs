@@ -188,6 +188,8 @@ async function disconnects(browser) {
     await first.close();
   });
   await step("an administrator disconnects her; the page waits for her word", async () => {
+    await until("the host has reported the new tab", async () =>
+      (await sessionsOf("alice"))[0].state === "STATE_ACTIVE");
     await usher("session", "disconnect", (await sessionsOf("alice"))[0].name.replace("sessions/", ""));
     await page.getByText("You were disconnected").waitFor();
     await until("the host has reported it", async () => (await sessionsOf("alice"))[0].state === "STATE_DISCONNECTED");
