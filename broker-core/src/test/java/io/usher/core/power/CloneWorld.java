@@ -195,7 +195,8 @@ final class CloneWorld {
 
     /**
      * Once faults end and the template works, every seat can be had, and afterwards only spare machines of the current
-     * version remain. An administrator is needed only after a restore, and for personal desktops.
+     * version remain. An administrator is needed only after a restore, for personal desktops, and for machines that
+     * were {@linkplain Hypervisor#isRecreated created again}.
      */
     void recover() {
         calls.clear();
@@ -207,7 +208,7 @@ final class CloneWorld {
             farm.setTemplate(pool, Optional.of("two"), MAX);
             farm.accept("ControlPoolLogons pool=" + pool + " control=ENABLED");
         }
-        pass(8, Duration.ofMinutes(20), this::deletePersonalDesktops);
+        pass(8, Duration.ofMinutes(20), this::deleteKeptMachines);
         List<String> users = POOLS.stream()
                 .flatMap(pool -> IntStream.range(0, pool.equals("shared") ? 2 * MAX : MAX)
                         .mapToObj(seat -> pool + "-" + seat))
@@ -229,11 +230,11 @@ final class CloneWorld {
                 .allMatch(clone -> clone.template().id().equals("two"));
     }
 
-    private void deletePersonalDesktops() {
+    private void deleteKeptMachines() {
         hypervisor.guests().forEach(Guest::logOffAll);
-        for (Host host : List.copyOf(farm.view().hostsOf(new PoolId("own")))) {
+        for (Host host : List.copyOf(farm.view().hosts())) {
             farm.tell("DeleteBinding host=" + host.id());
-            if (host.isPersonal()) {
+            if (host.isPersonal() || hypervisor.isRecreated(host)) {
                 List.copyOf(farm.view().sessionsOn(host.id()))
                         .forEach(session -> farm.apply(new EndSession(session.id())));
                 hypervisor.reset(farm.host(host.id().value()));

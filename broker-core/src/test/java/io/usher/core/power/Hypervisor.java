@@ -147,6 +147,18 @@ final class Hypervisor {
         });
     }
 
+    /**
+     * Whether the host's machine vanished after it had joined, and a late call created it again. The new one cannot
+     * join with the used token. To the site, it looks like a hung machine that may still have users.
+     */
+    boolean isRecreated(Host host) {
+        return host.cloned().filter(HostClone::hasJoined).isPresent()
+                && host.machine()
+                        .map(machine -> clones.get(machine.id()))
+                        .filter(clone -> !clone.hasJoined)
+                        .isPresent();
+    }
+
     /** What the check of a pool lists. */
     List<String> unknown() {
         return clones.keySet().stream()
