@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -30,12 +31,18 @@ public final class BrokerConnections implements AutoCloseable {
     private static final Set<ConnectivityState> UNUSED =
             EnumSet.of(ConnectivityState.IDLE, ConnectivityState.TRANSIENT_FAILURE);
 
+    /** Longer than Netty allows for a TLS handshake. gRPC sets no limit for the HTTP/2 handshake that follows. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
+
     /** More brokers than an agent knows at a time, since the brokers of a site may all be replaced over the years. */
     public static final int MAX = 128;
 
     private final Opener opener;
     private final Predicate<String> reachable;
+    private final LongSupplier nanoTime;
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
+    /** When each channel last began to connect. */
+    private final Map<String, Long> attempts = new TreeMap<>();
 
     private interface Opener {
         /** @param probeInterval the default for {@link LivenessProbe#INTERVAL} */
@@ -44,10 +51,15 @@ public final class BrokerConnections implements AutoCloseable {
 
     /** Creates a pool with any kind of connection. */
     public BrokerConnections(Function<String, ManagedChannel> opener) {
-        this((broker, probeInterval) -> opener.apply(broker), broker -> true);
+        this(opener, System::nanoTime);
     }
 
-    private BrokerConnections(Opener opener, Predicate<String> reachable) {
+    BrokerConnections(Function<String, ManagedChannel> opener, LongSupplier nanoTime) {
+        this((broker, probeInterval) -> opener.apply(broker), broker -> true, nanoTime);
+    }
+
+    private BrokerConnections(Opener opener, Predicate<String> reachable, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.opener = opener;
         this.reachable = reachable;
     }
@@ -76,7 +88,7 @@ public final class BrokerConnections implements AutoCloseable {
             return LivenessProbe.builtBy(
                     probe -> WatchedChannel.of(builder.intercept(probe), certificates), probeInterval);
         };
-        return new BrokerConnections(opener, reachable);
+        return new BrokerConnections(opener, reachable, System::nanoTime);
     }
 
     /** Whether an address that a broker announced may be used. */
@@ -100,13 +112,20 @@ public final class BrokerConnections implements AutoCloseable {
                 .build();
     }
 
-    /** Returns the connection to a broker. Connects at once, without the backoff of earlier failures. */
+    /** Returns the connection to a broker. The next call connects anew if the last attempt has failed or hangs. */
     public synchronized ManagedChannel to(String broker) {
         if (!channels.containsKey(broker) && channels.size() >= MAX) {
             closeUnused();
         }
         ManagedChannel channel = channels.computeIfAbsent(broker, address -> opener.open(address, Optional.empty()));
-        channel.resetConnectBackoff();
+        ConnectivityState state = channel.getState(false);
+        long now = nanoTime.getAsLong();
+        boolean hangs = state == ConnectivityState.CONNECTING
+                && now - attempts.getOrDefault(broker, now) >= CONNECT_TIMEOUT.toNanos();
+        if (hangs || UNUSED.contains(state)) {
+            channel.enterIdle();
+            attempts.put(broker, now);
+        }
         return channel;
     }
 
@@ -126,6 +145,7 @@ public final class BrokerConnections implements AutoCloseable {
             }
             return isUnused;
         });
+        attempts.keySet().retainAll(channels.keySet());
     }
 
     @Override

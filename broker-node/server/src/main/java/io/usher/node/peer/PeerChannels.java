@@ -77,10 +77,21 @@ public final class PeerChannels implements AutoCloseable {
     ManagedChannel channel(String peerAddress) {
         ManagedChannel channel = channels.computeIfAbsent(peerAddress, this::open);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE && isAnotherAttemptDue(peerAddress)) {
-            // gRPC would increase its pause up to two minutes for a broker that was down.
-            channel.resetConnectBackoff();
+            retry(channel, peerAddress);
         }
         return channel;
+    }
+
+    /**
+     * gRPC would increase its pause up to two minutes for a broker that was down. And while an attempt hangs in its
+     * handshake, calls fail at once with the last error, so none times out and {@linkplain #drop drops} it.
+     */
+    private void retry(ManagedChannel channel, String peerAddress) {
+        if (isRecentlyRenewed(peerAddress)) {
+            channel.resetConnectBackoff();
+        } else {
+            renew(channel, peerAddress);
+        }
     }
 
     /**
@@ -89,14 +100,21 @@ public final class PeerChannels implements AutoCloseable {
      */
     void drop(String peerAddress) {
         ManagedChannel channel = channel(peerAddress);
-        long now = nanoTime.getAsLong();
-        boolean awaitsHandshake = usesTls
-                && channel.getState(false) == ConnectivityState.CONNECTING
-                && now - renewals.getOrDefault(peerAddress, now) < HANDSHAKE_TIMEOUT.toNanos();
+        boolean awaitsHandshake =
+                usesTls && channel.getState(false) == ConnectivityState.CONNECTING && isRecentlyRenewed(peerAddress);
         if (!awaitsHandshake) {
-            renewals.put(peerAddress, now);
-            channel.enterIdle();
+            renew(channel, peerAddress);
         }
+    }
+
+    private boolean isRecentlyRenewed(String peerAddress) {
+        long now = nanoTime.getAsLong();
+        return now - renewals.getOrDefault(peerAddress, now) < HANDSHAKE_TIMEOUT.toNanos();
+    }
+
+    private void renew(ManagedChannel channel, String peerAddress) {
+        renewals.put(peerAddress, nanoTime.getAsLong());
+        channel.enterIdle();
     }
 
     private boolean isAnotherAttemptDue(String peerAddress) {

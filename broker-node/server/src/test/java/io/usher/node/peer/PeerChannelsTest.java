@@ -1,8 +1,11 @@
 package io.usher.node.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.replication.Deadline;
@@ -43,6 +46,29 @@ class PeerChannelsTest {
                 callUntilTimeout(channels, peer);
                 // Netty would give up the handshake by itself after 10 s.
                 silent.setSoTimeout(8_000);
+                assertThatNoException().isThrownBy(() -> silent.accept().close());
+            }
+        }
+    }
+
+    /** gRPC fails each call with the last error until the attempt ends, so no call times out. */
+    @Test
+    void aHandshakeThatHangsAfterAFailedAttemptIsGivenUp() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                PeerChannels channels = new PeerChannels(new SiteId("test"), Optional.empty(), nanos::get)) {
+            Peer peer = new Peer(new BrokerId("b2"), "127.0.0.1:1", "127.0.0.1:" + silent.getLocalPort());
+            ManagedChannel channel = channels.channel(peer.peerAddress());
+            channel.getState(true);
+            silent.setSoTimeout(10_000);
+            silent.accept().close();
+            Socket retry = silent.accept();
+            try (retry) {
+                assertThat(channel.getState(false)).isEqualTo(ConnectivityState.TRANSIENT_FAILURE);
+
+                nanos.addAndGet(PeerChannels.HANDSHAKE_TIMEOUT.toNanos());
+                channels.channel(peer.peerAddress()).getState(true);
+
                 assertThatNoException().isThrownBy(() -> silent.accept().close());
             }
         }
