@@ -2,10 +2,12 @@ package io.usher.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -59,7 +61,9 @@ class BrokerConnectionsTest {
         }
     }
 
+    /** The channel becomes idle asynchronously, and only then accepts a request to connect. */
     private void connect() {
-        connections.to(broker).getState(true);
+        ManagedChannel channel = connections.to(broker);
+        await("an idle channel").until(() -> channel.getState(true) == ConnectivityState.IDLE);
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -67,7 +68,9 @@ class PeerChannelsTest {
                 assertThat(channel.getState(false)).isEqualTo(ConnectivityState.TRANSIENT_FAILURE);
 
                 nanos.addAndGet(PeerChannels.HANDSHAKE_TIMEOUT.toNanos());
-                channels.channel(peer.peerAddress()).getState(true);
+                channels.channel(peer.peerAddress());
+                // The channel becomes idle asynchronously, and only then accepts a request to connect.
+                await("an idle channel").until(() -> channel.getState(true) == ConnectivityState.IDLE);
 
                 assertThatNoException().isThrownBy(() -> silent.accept().close());
             }
