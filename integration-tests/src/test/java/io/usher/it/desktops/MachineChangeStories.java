@@ -56,6 +56,10 @@ class MachineChangeStories {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> site.usher("host get h1").contains(address + ":3389"));
+        // One broker still has the stream from the old address, and each portal asks its own broker.
+        LabUser user = session.user();
+        site.runInBrowser(
+                "sign-in-at-portals.mjs", user.name(), user.password(), site.portal(0), site.portal(1), site.portal(2));
         assertThat(session.reconnect().getEndpoint()).isEqualTo(address + ":3389");
     }
 

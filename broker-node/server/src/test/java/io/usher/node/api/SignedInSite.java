@@ -86,6 +86,7 @@ abstract class SignedInSite {
     final Calls calls =
             new Calls(broker, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS, () -> Instant.EPOCH);
     final Agents agents = new Agents();
+    final List<BrokerAgents> brokers = new CopyOnWriteArrayList<>(List.of(agents));
     final ApiServer server;
     final ManagedChannel channel;
     final LogonServiceBlockingStub logons;
@@ -99,8 +100,8 @@ abstract class SignedInSite {
                 new Health(),
                 door,
                 List.of(
-                        new LogonGrpc(calls, () -> List.of(agents), door.signIns()),
-                        new ShadowGrpc(calls, () -> List.of(agents)),
+                        new LogonGrpc(calls, () -> brokers, door.signIns()),
+                        new ShadowGrpc(calls, () -> brokers),
                         new ResourceGrpc(calls)));
         channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();

@@ -14,15 +14,20 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a question to an agent through all brokers at once, since one may still hold a stream that the agent has left.
- * Asking twice is harmless. A broker that does not reply may be lost, and its agents are then about to move, so the
- * others are asked again meanwhile. Thread-safe.
+ * A broker that does not reply may be lost, and its agents are then about to move, so the others are asked again
+ * meanwhile. Thread-safe.
  */
 final class AgentSearch {
     private static final Executor LATER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
+    /** Agents refuse an empty question at once. An account lookup would do too, but can reset pam_faillock. */
+    private static final Question PROBE = Question.getDefaultInstance();
+
     private final HostId host;
     private final Question question;
     private final CompletableFuture<Optional<Answer>> result = new CompletableFuture<>();
+
+    private volatile Optional<BrokerAgents> connectedBroker = Optional.empty();
 
     // Both guarded by this.
     private int pending;
@@ -34,11 +39,27 @@ final class AgentSearch {
         this.pending = brokers;
     }
 
-    /** Returns an answer in any case, before the deadline. */
+    /** For a question that is harmless to ask twice. Returns an answer in any case, before the deadline. */
     static CompletionStage<Answer> ask(List<BrokerAgents> brokers, HostId host, Question question, Deadline deadline) {
-        AgentSearch search = new AgentSearch(host, question, brokers.size());
-        brokers.forEach(search::ask);
-        return LogonGrpc.within(deadline, search.result).whenComplete((answer, thrown) -> search.result.cancel(false));
+        return new AgentSearch(host, question, brokers.size()).run(brokers, deadline);
+    }
+
+    /** Like {@link #ask}, but sends the question through only one broker: of several, one that the agent answers. */
+    static CompletionStage<Answer> askOnce(
+            List<BrokerAgents> brokers, HostId host, Question question, Deadline deadline) {
+        if (brokers.size() == 1) {
+            return LogonGrpc.within(deadline, brokers.get(0).ask(host, question));
+        }
+        AgentSearch search = new AgentSearch(host, PROBE, brokers.size());
+        return search.run(brokers, deadline)
+                .thenCompose(probed -> search.connectedBroker
+                        .map(broker -> LogonGrpc.within(deadline, broker.ask(host, question)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(probed)));
+    }
+
+    private CompletionStage<Answer> run(List<BrokerAgents> brokers, Deadline deadline) {
+        brokers.forEach(this::ask);
+        return LogonGrpc.within(deadline, result).whenComplete((answer, thrown) -> result.cancel(false));
     }
 
     private void ask(BrokerAgents broker) {
@@ -46,6 +67,7 @@ final class AgentSearch {
             if (thrown != null) {
                 result.completeExceptionally(thrown);
             } else if (answer.filter(AgentSearch::isFinal).isPresent()) {
+                connectedBroker = Optional.of(broker);
                 result.complete(answer);
             } else {
                 missed(broker, answer);

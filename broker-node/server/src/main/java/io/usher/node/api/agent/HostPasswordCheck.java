@@ -1,6 +1,5 @@
 package io.usher.node.api.agent;
 
-import com.google.common.collect.Comparators;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
@@ -53,21 +52,17 @@ final class HostPasswordCheck {
     private final Optional<PoolId> unreached;
 
     /**
-     * A host, and the broker that has its stream.
+     * A host, and the brokers that have a stream of its agent. A stream that the agent has left lasts for a lease.
      *
      * @param isFirst whether it is the best host of its pool. Others get the password only if they have the account
      */
-    private record Choice(BrokerAgents broker, HostId host, boolean isFirst) {
+    private record Choice(List<BrokerAgents> brokers, HostId host, boolean isFirst) {
         Choice first() {
-            return new Choice(broker, host, true);
+            return new Choice(brokers, host, true);
         }
     }
 
-    private record Report(BrokerAgents broker, PasswordHosts found) {
-        Stream<Choice> choice() {
-            return found.best().stream().map(host -> new Choice(broker, host, false));
-        }
-    }
+    private record Report(BrokerAgents broker, PasswordHosts found) {}
 
     private HostPasswordCheck(
             Question question, Deadline deadline, List<Report> reports, Comparator<HostId> preference, String account) {
@@ -77,11 +72,8 @@ final class HostPasswordCheck {
         Map<PoolId, List<Report>> pools = new TreeMap<>();
         reports.forEach(report -> pools.computeIfAbsent(report.found().pool(), pool -> new ArrayList<>())
                 .add(report));
-        List<List<Choice>> ranked = pools.values().stream()
-                .map(pool -> pool.stream()
-                        .flatMap(Report::choice)
-                        .collect(Comparators.least(PasswordHosts.MAX, Comparator.comparing(Choice::host, preference))))
-                .toList();
+        List<List<Choice>> ranked =
+                pools.values().stream().map(pool -> rank(pool, preference)).toList();
         this.choices = Stream.concat(
                         ranked.stream().flatMap(pool -> pool.stream().limit(1).map(Choice::first)),
                         ranked.stream().flatMap(pool -> pool.stream().skip(1)))
@@ -133,6 +125,19 @@ final class HostPasswordCheck {
                 .next(false));
     }
 
+    private static List<Choice> rank(List<Report> pool, Comparator<HostId> preference) {
+        Map<HostId, List<BrokerAgents>> hosts = new TreeMap<>(preference);
+        for (Report report : pool) {
+            for (HostId host : report.found().best()) {
+                hosts.computeIfAbsent(host, any -> new ArrayList<>()).add(report.broker());
+            }
+        }
+        return hosts.entrySet().stream()
+                .limit(PasswordHosts.MAX)
+                .map(host -> new Choice(host.getValue(), host.getKey(), false))
+                .toList();
+    }
+
     private static boolean isUnreached(List<Report> pool) {
         int connected =
                 pool.stream().mapToInt(report -> report.found().connected()).sum();
@@ -172,7 +177,7 @@ final class HostPasswordCheck {
     }
 
     private CompletionStage<Answer> ask(Choice choice, Question asked) {
-        return LogonGrpc.within(deadline, choice.broker().ask(choice.host(), asked));
+        return AgentSearch.askOnce(choice.brokers(), choice.host(), asked, deadline);
     }
 
     private CompletionStage<CheckPasswordResponse> answered(HostId host, Answer answer, boolean wasLookedUp) {
