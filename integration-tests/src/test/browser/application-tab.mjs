@@ -4,7 +4,7 @@ import { join } from "node:path";
 import {
   CALCULATOR, assertSameScreen, awaitInput, awaitRunning, closeWindow, sessionsOf
 } from "./application-checks.mjs";
-import { PORTAL } from "./application-clients.mjs";
+import { PORTAL, Tab } from "./application-clients.mjs";
 import { start } from "./lab-hosts.mjs";
 import { until } from "./portal-steps.mjs";
 
@@ -65,7 +65,8 @@ export async function giveWayToSecondTab(tab) {
   await awaitTitle(tab.page, "Disconnected");
   const [{ fence }] = await sessionsOf(tab);
   await awaitTitle(second, "Text editor");
-  assert.ok(await second.locator("#curtain").isHidden());
+  // The title is set when the session is assigned, before there is a picture.
+  await new Tab({ user: tab.user, page: second }).awaitConnected();
   assert.equal((await sessionsOf(tab))[0].fence, fence);
   await second.close();
   await reconnecting(tab, () => tab.page.getByRole("button", { name: "Reconnect" }).click());
