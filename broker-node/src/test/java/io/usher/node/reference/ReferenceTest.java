@@ -20,7 +20,8 @@ class ReferenceTest {
 
     /** The first string passed to one of the methods and constructors that refuse a client or end its connection. */
     private static final Pattern REASON_IN_SOURCE =
-            Pattern.compile("\\b(?:away|Away|turnAway|failOver|close|end|broke|PortalException|RelayException)\\("
+            Pattern.compile("\\b(?:away|Away|turnAway|failOver|close|end|broke|refused|disconnected"
+                    + "|HostEnding|PortalException|RelayException)\\("
                     + "(?:[^\"()]|\\(\\))*\"([a-z_]+)\"");
 
     private static final Pattern REASON_IN_PAGE = Pattern.compile("(?m)^\\| `([a-z_]+)`");
