@@ -6,7 +6,7 @@
 
   <groupId>io.usher</groupId>
   <artifactId>usher</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Usher</name>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.usher</groupId>
     <artifactId>usher</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>1.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

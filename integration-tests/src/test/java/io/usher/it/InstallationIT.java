@@ -35,7 +35,7 @@ class InstallationIT {
 
     /** A pattern. Only the build of a Git checkout knows its commit. */
     private static final String VERSION =
-            "1\\.0\\.0-SNAPSHOT" + (Files.exists(SOURCE.resolve(".git")) ? "\\+[0-9a-f]{8,}(\\.dirty)?" : "");
+            "1\\.1\\.0-SNAPSHOT" + (Files.exists(SOURCE.resolve(".git")) ? "\\+[0-9a-f]{8,}(\\.dirty)?" : "");
 
     /** Of a site that does not exist: a dry run asks no broker. */
     private static final String HOST_TOKEN =

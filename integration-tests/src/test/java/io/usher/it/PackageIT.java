@@ -291,7 +291,7 @@ class PackageIT {
         String notes = "usr/share/doc/usher/broker-node/docs/release-notes.md";
         assertThat(tree.resolve(notes)).content().contains("\n## 1.0.0\n");
         assertThat(run("zcat", tree.resolve("usr/share/doc/usher/changelog.gz").toString()))
-                .startsWith("usher (1.0.0~SNAPSHOT) ")
+                .startsWith("usher (1.1.0~SNAPSHOT) ")
                 .contains(notes)
                 .doesNotContain("@VERSION@", "@MAINTAINER@", "@DATE@");
     }
@@ -300,7 +300,7 @@ class PackageIT {
     void putsTheSameIntoTheTarball() throws Exception {
         run("tar", "-xzf", made(".tar.gz").toString(), "-C", folder.toString());
 
-        Path unpacked = folder.resolve("usher-1.0.0-SNAPSHOT");
+        Path unpacked = folder.resolve("usher-1.1.0-SNAPSHOT");
         assertThat(unpacked.resolve("share/bash-completion/completions/usher"))
                 .hasSameBinaryContentAs(tree.resolve(BASH));
         assertThat(unpacked.resolve("share/zsh/vendor-completions/_usher"))
