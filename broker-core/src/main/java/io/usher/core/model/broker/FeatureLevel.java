@@ -80,8 +80,14 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Pools create their hosts from a template. */
     public static final FeatureLevel TEMPLATES = new FeatureLevel(6);
 
-    /** Level 5 is released and frozen: a new command, field or decision needs level 6. */
-    private static final int HIGHEST = 6;
+    /** The lowest level at which brokers serve. Below it they only replay the log, and raise the site to this one. */
+    public static final FeatureLevel FLOOR = new FeatureLevel(6);
+
+    /** Strict security and its further protections hold, whatever the stored settings say. */
+    public static final FeatureLevel ALWAYS_STRICT = new FeatureLevel(7);
+
+    /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
+    private static final int HIGHEST = 7;
 
     public FeatureLevel {
         Range.require("feature level", value, 1, Integer.MAX_VALUE);

@@ -51,8 +51,10 @@ public record Site(
                 changed);
     }
 
+    /** The security settings that are in effect. */
     public SecuritySettings securitySettings() {
-        return security.orElse(SecuritySettings.DEFAULTS);
+        SecuritySettings stored = security.orElse(SecuritySettings.DEFAULTS);
+        return featureLevel.covers(FeatureLevel.ALWAYS_STRICT) ? stored.withAllProtections() : stored;
     }
 
     /** The site with other security settings. */

@@ -119,6 +119,23 @@ public record SecuritySettings(
                 closeTunnels);
     }
 
+    /** The same settings, with the strict rules and every further protection. */
+    public SecuritySettings withAllProtections() {
+        return new SecuritySettings(
+                true,
+                hostAccountRoles,
+                signInLifetime,
+                signInIdleTimeout,
+                accessRecordRetentionDays,
+                portalUrl,
+                secondFactor,
+                true,
+                true,
+                true,
+                true,
+                true);
+    }
+
     /** The same settings with another policy for second factors. */
     public SecuritySettings with(SecondFactorPolicy policy) {
         return new SecuritySettings(
