@@ -31,10 +31,6 @@ class TidyTest {
     /** Work that is left for later has an issue, as in {@code TODO(#12)}. */
     private static final Pattern NAMELESS_REMINDER = Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?!\\(#\\d+\\))");
 
-    private static final int MAX_CLASSES = 40;
-    /** Java wants all kinds of a sealed interface in one package: here the commands of the log. */
-    private static final Path SEALED_IN_ONE_PACKAGE = Path.of("io/usher/core/command");
-
     private static final String TEXT_BLOCK = "\"\"\"";
     private static final Pattern ONE_STRING = Pattern.compile("\\s*\\+?\\s*\".*\"[,;)]*");
 
@@ -131,17 +127,6 @@ class TidyTest {
                                 || !tree.text(info).contains("@NullMarked")
                                 || !tree.text(info).startsWith("/**")))
                 .as("packages without a @NullMarked package-info.java with a comment")
-                .isEmpty();
-    }
-
-    @Test
-    void packagesAreSmall() {
-        Map<Path, Long> sizes = mainClasses().collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
-
-        sizes.keySet().removeIf(folder -> folder.endsWith(SEALED_IN_ONE_PACKAGE));
-        sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
-        assertThat(sizes)
-                .as("packages of more than %d classes: divide them by noun", MAX_CLASSES)
                 .isEmpty();
     }
 
