@@ -11,7 +11,6 @@ import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
-import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.ClientScope;
 import io.usher.node.api.call.AccountQuotas.Quota;
@@ -73,7 +72,7 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
                 call.refundIfUnavailable(
                         calls.quotas().charge(Quota.ASSIGNMENTS, call.names().user(command.user())));
             }
-            return SecondFactorGate.admit(calls, call, request, () -> submit(call, command, request.getRequestId()))
+            return SecondFactorGate.admit(calls, call, request, () -> call.submit(command, request.getRequestId()))
                     .thenCompose(committed -> committed.reply() instanceof Queued queued
                             ? place(call, queued).thenApply(builder -> response(call, committed, builder))
                             : assignments
@@ -83,14 +82,6 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
                                             committed,
                                             AssignSessionResponse.newBuilder().setAssignment(assignment))));
         });
-    }
-
-    private static CompletionStage<Committed> submit(Call call, AssignSession command, String requestId) {
-        // Linearizable: a broker that is behind must not turn a return into a request that may start a session.
-        return command.returnTo().isEmpty()
-                ? call.submit(command, requestId)
-                : call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
-                        .thenCompose(level -> call.submit(command.at(level.value()), requestId));
     }
 
     private static AssignSessionResponse response(

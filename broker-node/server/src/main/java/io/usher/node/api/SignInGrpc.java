@@ -7,7 +7,6 @@ import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UpdateSignIn;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.NameForm;
@@ -31,7 +30,6 @@ import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.factor.SecondFactorGate;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.RoleMapping;
@@ -90,19 +88,18 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
     public void createSignIn(CreateSignInRequest request, StreamObserver<CreateSignInResponse> observer) {
         boolean isPortal = SignInScope.isPortal();
         calls.answer(observer, call -> {
-            CreateSignIn full = command(call, request);
+            CreateSignIn command = command(call, request);
             // A password that has been changed must reach the access record.
-            if (!full.passwordChanged()) {
+            if (!command.passwordChanged()) {
                 call.refundIfUnavailable(calls.quotas()
                         .chargeSignIn(
-                                call.names().user(full.claims().user()),
-                                full.source().orElseThrow().clientAddress()));
+                                call.names().user(command.claims().user()),
+                                command.source().orElseThrow().clientAddress()));
             }
-            return call.read(Freshness.LINEARIZABLE, BrokerView::featureLevel)
-                    .thenCompose(level -> create(call, full.at(level.value()), request))
+            return create(call, command, request)
                     .thenApply(found -> CreateSignInResponse.newBuilder()
                             .setHeader(call.header(found))
-                            .setSignIn(toProto(requireSame(required(found), full), isPortal))
+                            .setSignIn(toProto(requireSame(required(found), command), isPortal))
                             .build());
         });
     }
@@ -196,7 +193,6 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                 }));
     }
 
-    /** Below level 4 a hash is refused, as by the older brokers that the site may still have. */
     private CompletionStage<ReadResult<Optional<SignIn>>> find(Call call, GetSignInRequest request) {
         if (request.getPasswordExpired()) {
             return lookup.findForPasswordChange(call, sha256(request.getToken()));
@@ -205,12 +201,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             return lookup.find(call, sha256(request.getToken()));
         }
         SignInScope.requirePortalForHash();
-        return call.hasFeatureLevel(FeatureLevel.SECURITY).thenCompose(isSupported -> {
-            if (!isSupported) {
-                throw InvalidFieldsException.of("token_sha256", "must be empty below feature level 4");
-            }
-            return lookup.find(call, request.getTokenSha256());
-        });
+        return lookup.find(call, request.getTokenSha256());
     }
 
     @Override

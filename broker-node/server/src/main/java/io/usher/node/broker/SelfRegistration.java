@@ -7,7 +7,6 @@ import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.broker.BrokerProfile;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -102,9 +101,7 @@ final class SelfRegistration {
         }
         LogTime clock = new LogTime(System.currentTimeMillis());
         // A restored site has no brokers yet. Each of them restores by itself, so only the log can correct its time.
-        if (view.brokers().isEmpty()
-                && view.featureLevel().covers(FeatureLevel.SECURITY)
-                && view.now().isAfter(clock.plus(AHEAD))) {
+        if (view.brokers().isEmpty() && view.now().isAfter(clock.plus(AHEAD))) {
             return Optional.of(new SetLogTime(clock));
         }
         if (!isKnown(view)) {

@@ -6,7 +6,6 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;
@@ -59,10 +58,8 @@ final class LeadRecorder extends PeriodicDuty {
         if (!latest.map(Promotion::at).equals(ordered)) {
             latest = ordered.map(at -> new Promotion(at, clock.nanoTime()));
         }
-        // Below that level the command would have no effect and be repeated forever.
-        return view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                && latest.filter(order -> clock.nanoTime() - order.seenNanos() >= HAND_OVER.toNanos())
-                        .isPresent();
+        return latest.filter(order -> clock.nanoTime() - order.seenNanos() >= HAND_OVER.toNanos())
+                .isPresent();
     }
 
     private boolean isMissing(BrokerView view) {

@@ -5,7 +5,6 @@ import io.usher.core.command.HostLoad;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
@@ -189,7 +188,6 @@ final class LoadReporter extends PeriodicDuty {
 
     private HostLoad load(BrokerView view, Heard heard) {
         HostPing ping = heard.ping();
-        boolean reportsStarting = view.featureLevel().covers(ReportLoads.STARTING);
         long measured = heard.nanoTime() - measuring.plus(WAY).toNanos();
         return new HostLoad(
                 ping.host(),
@@ -199,10 +197,10 @@ final class LoadReporter extends PeriodicDuty {
                 ping.memoryTotalBytes(),
                 marks.appliedBy(measured),
                 ping.custom(),
-                reportsStarting ? OptionalInt.of(startingMilliseats(view, ping.host(), measured)) : OptionalInt.empty(),
-                reportsStarting ? ping.processors() : 0,
-                ping.draining() && view.featureLevel().covers(ReportLoads.DRAINING),
-                view.featureLevel().covers(FeatureLevel.REVISED_POWER) ? ping.logins() : 0);
+                OptionalInt.of(startingMilliseats(view, ping.host(), measured)),
+                ping.processors(),
+                ping.draining(),
+                ping.logins());
     }
 
     /** The shortfall of the sessions that had been confirmed by then, against their full use. */

@@ -3,7 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.api.mapping.PoolMapping;
 import io.usher.node.replication.codec.CommandCodec;
 import io.usher.node.replication.codec.Proposal;
@@ -23,11 +22,10 @@ class IdleTimeoutGrpcTest {
     }
 
     @Test
-    void isKeptInTheLogFromLevelFiveOn() {
+    void isKeptInTheLog() {
         Proposal proposal = new Proposal(Optional.empty(), PoolMapping.toCommand(pool(10)));
 
         assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
-        assertThat(proposal.command().needs()).isEqualTo(new FeatureLevel(5));
     }
 
     @ParameterizedTest

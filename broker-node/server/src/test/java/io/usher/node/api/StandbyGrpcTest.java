@@ -11,7 +11,6 @@ import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.StandbySettings;
 import io.usher.node.primary.JoiningBrokers.JoiningBroker;
 import io.usher.node.primary.VoterReconciler;
 import io.usher.node.replication.Peer;
@@ -49,7 +48,7 @@ class StandbyGrpcTest {
     @BeforeEach
     void register() {
         api.furnish();
-        api.broker.apply(new RaiseFeatureLevel(StandbySettings.LEVEL));
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         for (String id : List.of("b1", "b2", "b3")) {
             api.broker.apply(new RegisterBroker(new BrokerId(id), id + ":7400", "", "1"));
         }

@@ -174,7 +174,7 @@ class LoadReporterTest {
 
     @Test
     void tellsByHowMuchSessionsThatHaveJustBegunAreShortOfWhatTheyWillTake() {
-        site.broker.apply(new RaiseFeatureLevel(ReportLoads.STARTING));
+        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         Host host = site.register("h1");
         runIdle(host, 6);
         assertThat(starting()).hasValue(0);
@@ -186,18 +186,6 @@ class LoadReporterTest {
         assertThat(starting().getAsInt()).as("half-way").isBetween(350, 500);
         runIdle(host, 40);
         assertThat(starting()).as("as it will stay").hasValue(0);
-    }
-
-    @Test
-    void tellsNothingOfStartingSessionsToBrokersOfTheFirstRelease() {
-        Host host = site.register("h1");
-        runIdle(host, 6);
-        confirmSession(host);
-
-        runIdle(host, TICKS_UNTIL_COVERED);
-
-        assertThat(inFlight()).isZero();
-        assertThat(starting()).isEmpty();
     }
 
     private OptionalInt starting() {

@@ -61,9 +61,6 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
 
     private record Registered(Life life, ConnectResponse.Registered answer) {}
 
-    /** A registration as far as the site supports it, and the current one if nothing would change. */
-    private record Attempt(RegisterHost command, Optional<Registered> inForce) {}
-
     private final ServerCallStreamObserver<ConnectResponse> agent;
     private final Calls calls;
     private final AgentGrpc.Collaborators agents;
@@ -71,7 +68,6 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
     private final Caller caller = Caller.current();
     private final OpenQuestions questions = new OpenQuestions(this::send);
     private final StreamInventories inventories = new StreamInventories();
-    private final WithheldRegistration withheld = new WithheldRegistration();
 
     private volatile Optional<HostId> host = Optional.empty();
     private volatile Optional<Life> life = Optional.empty();
@@ -227,21 +223,17 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         inventories.forget();
         Call call = calls.open(TIMEOUT);
         // After a failover all agents register at once. Most registrations change nothing, and need no log entry.
-        return call.read(Freshness.LINEARIZABLE, view -> attempt(wanted.at(view.featureLevel()), view))
-                .thenCompose(found -> {
-                    Attempt attempt = found.value();
-                    withheld.set(wanted, attempt.command());
-                    return attempt.inForce()
-                            .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
-                            .orElseGet(() -> commit(call, attempt.command()));
-                })
+        return call.read(Freshness.LINEARIZABLE, view -> inForce(wanted, view))
+                .thenCompose(found -> found.value()
+                        .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> commit(call, wanted)))
                 .thenCompose(this::begin);
     }
 
-    private Attempt attempt(RegisterHost command, BrokerView view) {
+    /** Returns the current registration, if the command would not change it. */
+    private Optional<Registered> inForce(RegisterHost command, BrokerView view) {
         NewHostCheck.require(view, caller, command);
-        return new Attempt(
-                command, view.host(command.id()).filter(command::isInForce).map(known -> registered(known, view)));
+        return view.host(command.id()).filter(command::isInForce).map(known -> registered(known, view));
     }
 
     private CompletionStage<Registered> commit(Call call, RegisterHost command) {
@@ -309,8 +301,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                     } else if (answer instanceof PingAnswer.RegisterAgain again) {
                         haveRegister(Refusal.of(again.reason(), "host", speaker.host()));
                     }
-                })
-                .thenCompose(answered -> withheld.complete(() -> calls.open(TIMEOUT)));
+                });
     }
 
     private CompletionStage<Void> redeem(ConnectRequest.Redeem redeem, Life speaker) {

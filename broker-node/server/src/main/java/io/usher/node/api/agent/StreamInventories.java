@@ -5,7 +5,6 @@ import io.usher.core.command.Answer.InventoryTaken;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.state.BrokerView;
@@ -45,23 +44,13 @@ final class StreamInventories {
         latest = Optional.empty();
     }
 
-    /** Returns the core's answer, even a refusal. Reports that the site's feature level lacks are dropped. */
+    /** Returns the core's answer, even a refusal. */
     CompletionStage<Reply> take(Call call, ConnectRequest.Inventory message, HostId host, HostIncarnation incarnation) {
         ReportInventory plain = AgentMapping.toCommand(message, host, incarnation);
-        if (!HelperMessages.hasReports(message) && !message.hasHealth()) {
-            return take(call, plain);
-        }
-        return call.read(Freshness.STALE, BrokerView::featureLevel).thenCompose(level -> {
-            ReportInventory inventory =
-                    level.value().covers(FeatureLevel.LAUNCHES) ? HelperMessages.withReports(plain, message) : plain;
-            boolean hasHealth = message.hasHealth() && level.value().covers(FeatureLevel.HEALTH);
-            return take(
-                    call,
-                    hasHealth
-                            ? inventory.with(
-                                    HealthMapping.toReport(message.getHealth()).at(level.value()))
-                            : inventory);
-        });
+        ReportInventory inventory =
+                HelperMessages.hasReports(message) ? HelperMessages.withReports(plain, message) : plain;
+        return take(
+                call, message.hasHealth() ? inventory.with(HealthMapping.toReport(message.getHealth())) : inventory);
     }
 
     private CompletionStage<Reply> take(Call call, ReportInventory inventory) {

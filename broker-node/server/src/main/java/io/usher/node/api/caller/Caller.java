@@ -2,7 +2,6 @@ package io.usher.node.api.caller;
 
 import io.grpc.Context;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Origin;
@@ -145,12 +144,7 @@ public record Caller(
         if (identity.names().isEmpty()) {
             return Optional.empty();
         }
-        // The local administrator has every role at every feature level, and a log of level 1 cannot hold the later
-        // ones.
-        List<Role> recorded = sortedRoles().stream()
-                .filter(role -> role.needs().equals(FeatureLevel.FIRST) || !identity.isOfThisMachine())
-                .toList();
-        return Optional.of(new Origin(identity.name(), recorded, address, broker));
+        return Optional.of(new Origin(identity.name(), sortedRoles(), address, broker));
     }
 
     /** The roles in order. */

@@ -5,7 +5,6 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.Role;
@@ -36,7 +35,6 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +53,7 @@ final class Renewals {
         this.clock = clock;
     }
 
-    private record Known(FeatureLevel level, RoleTable roles, boolean isRenewable) {}
+    private record Known(RoleTable roles, boolean isRenewable) {}
 
     private record Agreed(ResponseHeader header, Permit permit) {}
 
@@ -99,29 +97,23 @@ final class Renewals {
                 .filter(certificate -> !ExpiredCertificate.isOnRevocationList(certificate, directory));
     }
 
-    /** A site whose log cannot hold the command yet is asked for its revocations instead. */
     private CompletionStage<Agreed> agree(Call call, RenewCertificate command, boolean isExpired) {
-        Instant asked = clock.instant();
+        CompletionStage<Void> checked =
+                isExpired ? requireRenewable(call, command) : CompletableFuture.completedFuture(null);
+        return checked.thenCompose(renewable -> call.submit(command, ""))
+                .thenApply(done -> new Agreed(call.header(done), Permit.of(done.reply(), clock)));
+    }
+
+    /** Checks before the log, to which a caller without a valid certificate must not add refusals. */
+    private static CompletionStage<Void> requireRenewable(Call call, RenewCertificate command) {
         return call.read(
                         Freshness.LINEARIZABLE,
-                        view -> new Known(
-                                view.featureLevel(),
-                                view.roles(),
-                                isExpired && ExpiredCertificate.isRenewable(view, command)))
-                .thenCompose(found -> {
-                    if (isExpired) {
-                        // Before the log, to which a caller without a valid certificate must not add refusals.
-                        requireUnrevoked(found.value().roles(), command);
-                        if (!found.value().isRenewable()) {
-                            throw refusal(RefusalReason.KEY_NOT_ENROLLED, command);
-                        }
-                    }
-                    if (found.value().level().covers(command.needs())) {
-                        return call.submit(command, "")
-                                .thenApply(done -> new Agreed(call.header(done), Permit.of(done.reply(), clock)));
-                    }
+                        view -> new Known(view.roles(), ExpiredCertificate.isRenewable(view, command)))
+                .thenAccept(found -> {
                     requireUnrevoked(found.value().roles(), command);
-                    return CompletableFuture.completedFuture(new Agreed(call.header(found), Permit.at(asked)));
+                    if (!found.value().isRenewable()) {
+                        throw refusal(RefusalReason.KEY_NOT_ENROLLED, command);
+                    }
                 });
     }
 

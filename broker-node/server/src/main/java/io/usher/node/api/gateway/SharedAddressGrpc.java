@@ -131,8 +131,7 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                 .address()
                 .filter(old -> old.isVirtualIp() && old.host().equals(host))
                 .isPresent();
-        // Below the feature level no subnets are known, and the core's refusal has the right advice.
-        if (command.routerId() == 0 || isOwn || !site.level().covers(command.needs())) {
+        if (command.routerId() == 0 || isOwn) {
             return CompletableFuture.completedFuture(command);
         }
         List<AddressRange> subnets = site.status().subnets();

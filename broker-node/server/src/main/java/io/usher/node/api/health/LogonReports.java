@@ -2,7 +2,6 @@ package io.usher.node.api.health;
 
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.ReportLogon;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.InventoryEntry;
@@ -37,14 +36,14 @@ public final class LogonReports {
     /** @param isSettled whether waiting would change nothing */
     private record Progress(ReportLogonResponse response, boolean isSettled) {}
 
-    private record Subject(Optional<Session> session, boolean isAgentless, FeatureLevel level) {
+    private record Subject(Optional<Session> session, boolean isAgentless) {
 
         static Subject of(BrokerView view, SessionId id) {
             Optional<Session> session = view.session(id);
             boolean isAgentless = session.flatMap(found -> view.host(found.host()))
                     .flatMap(host -> host.settings().agentlessAddress())
                     .isPresent();
-            return new Subject(session, isAgentless, view.featureLevel());
+            return new Subject(session, isAgentless);
         }
     }
 
@@ -85,8 +84,7 @@ public final class LogonReports {
 
     private static CompletionStage<Void> commit(Call call, Caller caller, ReportLogon report, Subject subject) {
         Optional<ReportLogon> command = credible(report, caller, subject)
-                .filter(found ->
-                        subject.session().isPresent() && subject.level().covers(found.needs()));
+                .filter(found -> subject.session().isPresent());
         return command.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : call.submit(command.get(), "").thenAccept(committed -> {});

@@ -2,11 +2,9 @@ package io.usher.node.api.membership;
 
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RegisterBroker;
-import io.usher.core.model.audit.Authorship;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.StandbySettings;
 import io.usher.core.state.Limits;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;
@@ -85,7 +83,6 @@ public final class BrokerAddition {
                 .thenCompose(known -> {
                     known.value().broker().ifPresent(BrokerAddition::refuseRemoved);
                     FeatureLevel level = known.value().level();
-                    requireLevelOf(standby, level);
                     boolean isMember = control.members().find(id).isPresent();
                     return isMember
                             ? nothing()
@@ -97,15 +94,6 @@ public final class BrokerAddition {
     }
 
     private record Known(Optional<BrokerProfile> broker, FeatureLevel level) {}
-
-    private static void requireLevelOf(boolean standby, FeatureLevel level) {
-        if (standby && !level.covers(StandbySettings.LEVEL)) {
-            throw ApiException.of(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_TOO_LOW,
-                    new Detail("needed", StandbySettings.LEVEL.toString()),
-                    new Detail("found", level.toString()));
-        }
-    }
 
     /** The site itself refuses such a broker; this one reported before the feature level was raised. */
     private void refuseTooOld(BrokerId id, FeatureLevel level) {
@@ -182,8 +170,7 @@ public final class BrokerAddition {
     private static CompletionStage<Optional<RegisterBroker>> registered(Call call, BrokerId id) {
         return call.read(Freshness.LINEARIZABLE, view -> new Known(view.broker(id), view.featureLevel()))
                 .thenCompose(found -> {
-                    boolean isKept =
-                            call.origin().isPresent() && found.value().level().covers(Authorship.LEVEL);
+                    boolean isKept = call.origin().isPresent();
                     Optional<RegisterBroker> recorded = found.value().broker().map(BrokerAddition::again);
                     return isKept && recorded.isEmpty() && !call.deadline().isOver()
                             ? RetryDelays.shortly().thenCompose(waited -> registered(call, id))

@@ -3,7 +3,6 @@ package io.usher.node.api.signin;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.UnlockSignIn;
 import io.usher.core.model.RequestId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.security.UserName;
@@ -20,7 +19,6 @@ import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.BeginSignInAttemptResponse;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptResponse;
-import io.usher.proto.v1.ResponseHeader;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.UnlockSignInRequest;
 import io.usher.proto.v1.UnlockSignInResponse;
@@ -70,8 +68,7 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
         }
         return call.read(
                         Freshness.LINEARIZABLE,
-                        view -> view.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION)
-                                && view.securitySettings().secondFactor().required())
+                        view -> view.securitySettings().secondFactor().required())
                 .thenApply(isNeeded ->
                         response.setFactorBeforePasswordChange(isNeeded.value()).build());
     }
@@ -112,23 +109,15 @@ public final class SignInAttemptGrpc extends SignInAttemptServiceGrpc.SignInAtte
                 call,
                 SignInAttemptServiceGrpc.getUnlockSignInMethod(),
                 request,
-                control -> audited(call, new UnlockSignIn(user, request.getNewAccount()), request.getRequestId())
-                        .thenApply(header -> {
+                control -> call.submit(new UnlockSignIn(user, request.getNewAccount()), request.getRequestId())
+                        .thenApply(committed -> {
                             if (!request.getValidateOnly()) {
                                 attempts.unlock(user);
                             }
                             return UnlockSignInResponse.newBuilder()
-                                    .setHeader(header)
+                                    .setHeader(call.header(committed))
                                     .build();
                         }));
-    }
-
-    /** The limits apply at every feature level, so unlocking works even where the log cannot record it. */
-    private static CompletionStage<ResponseHeader> audited(Call call, UnlockSignIn command, String requestId) {
-        return call.read(Freshness.LINEARIZABLE, view -> view.featureLevel().covers(command.needs()))
-                .thenCompose(isKept -> isKept.value()
-                        ? call.submit(command, requestId).thenApply(call::header)
-                        : CompletableFuture.completedFuture(call.header(isKept)));
     }
 
     private static String id(String text) {

@@ -5,7 +5,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.net.InetAddresses;
 import io.usher.core.command.RecordSignInFailures;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
@@ -22,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,13 +103,8 @@ public final class SignInAttempts {
     }
 
     private CompletionStage<?> write(RecordSignInFailures batch) {
-        Call call = calls.open(TO_WRITE);
-        return call.hasFeatureLevel(FeatureLevel.SECURITY)
-                .thenCompose(isKept -> isKept
-                        ? call.read(Freshness.STALE, BrokerView::featureLevel)
-                                .thenCompose(level -> call.submit(batch.at(level.value()), ""))
-                                .thenAccept(committed -> {})
-                        : CompletableFuture.completedFuture(null))
+        return calls.open(TO_WRITE)
+                .submit(batch, "")
                 .exceptionally(failure -> {
                     LOG.warn(
                             "failed sign-ins may be missing from the access record: {}",

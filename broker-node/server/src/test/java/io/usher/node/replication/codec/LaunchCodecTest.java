@@ -14,7 +14,6 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.InventoryEntry;
@@ -82,7 +81,6 @@ class LaunchCodecTest {
         Proposal proposal = new Proposal(Optional.empty(), command);
 
         assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
-        assertThat(command.needs()).isEqualTo(FeatureLevel.LAUNCHES);
     }
 
     @ParameterizedTest

@@ -10,7 +10,6 @@ import io.usher.core.command.ReportLoads;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
@@ -28,13 +27,12 @@ import org.junit.jupiter.api.Test;
 class PowerCodecTest {
 
     @Test
-    void keepsMachinesAndPoliciesInCommandsAndOutOfOlderLogs() {
+    void keepsMachinesAndPoliciesInCommands() {
         Command pool = new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS.with(PowerSamples.POLICY));
         Command host = new UpdateHost(new HostId("h1"), Optional.empty(), PowerSamples.SETTINGS);
         for (Command command : List.of(pool, host, new ChangeSettings(List.of(pool), 1))) {
             Proposal proposal = new Proposal(Optional.empty(), command);
             assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
-            assertThat(command.needs()).isEqualTo(FeatureLevel.POWER);
         }
     }
 
@@ -49,18 +47,17 @@ class PowerCodecTest {
     }
 
     @Test
-    void keepsLoginsInReportsAndOutOfOlderLogs() {
+    void keepsLoginsInReports() {
         Host host = ModelSamples.HOST;
         Command report = new ReportLoads(List.of(new HostLoad(
                 host.id(), host.incarnation(), 0, 0, 0, host.changed(), List.of(), OptionalInt.empty(), 0, false, 2)));
         Proposal proposal = new Proposal(Optional.empty(), report);
 
         assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
-        assertThat(report.needs()).isEqualTo(FeatureLevel.REVISED_POWER);
     }
 
     @Test
-    void keepsTemplatesAndTheirVersionsAndOutOfOlderLogs() {
+    void keepsTemplatesAndTheirVersions() {
         PoolSettings settings =
                 PoolSettings.DEFAULTS.with(PowerSamples.POLICY.withTemplate(Optional.of(new Machine("kvm:one")), 40));
         Pool created = new Pool(new PoolId("lab"), "", settings, new LogPosition(7, 1));
@@ -74,6 +71,5 @@ class PowerCodecTest {
         RecordCodec<Pool> codec = new RecordCodec<>(Pool.class, PoolRecord.getDescriptor(), "a pool");
 
         assertThat(codec.decode(codec.encode(pool).newCodedInput())).isEqualTo(pool);
-        assertThat(settings.needs()).isEqualTo(FeatureLevel.TEMPLATES);
     }
 }
