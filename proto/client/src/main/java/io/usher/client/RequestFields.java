@@ -39,17 +39,6 @@ public final class RequestFields {
         return with(request, VALIDATE_ONLY, true);
     }
 
-    /**
-     * The same request as a dry run.
-     *
-     * @deprecated use {@link #asDryRun}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library does not depend on Error Prone's annotations.
-    public static <Q extends Message> Q rehearsing(Q request) {
-        return asDryRun(request);
-    }
-
     static <Q extends Message> Q with(Q request, String name, Object value) {
         @SuppressWarnings("unchecked") // A builder builds the type that made it.
         Q changed =

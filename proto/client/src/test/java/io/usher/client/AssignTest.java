@@ -102,15 +102,15 @@ class AssignTest {
     }
 
     @Test
-    void makesUnaryCallsWhereABrokerHasNoStream() throws Exception {
-        BindableService old = new SessionServiceGrpc.SessionServiceImplBase() {
+    void makesUnaryCallsWhereABrokerRefusesTheStream() throws Exception {
+        BindableService unaryOnly = new SessionServiceGrpc.SessionServiceImplBase() {
             @Override
             public void assignSession(AssignSessionRequest request, StreamObserver<AssignSessionResponse> answer) {
                 answer.onNext(granted(request));
                 answer.onCompleted();
             }
         };
-        try (SiteClient usher = to(start(old))) {
+        try (SiteClient usher = to(start(unaryOnly))) {
             assertThat(session(usher.assign(request("alice")))).isEqualTo("of alice");
             assertThat(session(usher.assign(request("bob")))).isEqualTo("of bob");
         }

@@ -2,7 +2,6 @@ package io.usher.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.proto.v1.DeletePoolRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,35 +12,22 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs written for a released client still compile and link. Buf checks the generated classes. */
+/** Programs written for the client of the last release still compile and link. Buf checks the generated classes. */
 class ReleasedSignaturesTest {
 
-    static List<Path> releases() throws IOException {
-        return files("../released", ".javap");
-    }
+    private static final Path RELEASED = Path.of("../released/e6b79fcb.javap");
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void keepsEveryPublicSignature(Path release) throws IOException {
-        List<String> missing = publicSignatures(Files.readString(release));
+    @Test
+    void keepsEveryPublicSignature() throws IOException {
+        List<String> missing = publicSignatures(Files.readString(RELEASED));
         assertThat(missing).isNotEmpty();
 
         missing.removeAll(publicSignatures(javapOfThisBuild()));
 
         assertThat(missing)
-                .as("removed or changed since %s; keep them as deprecated", release.getFileName())
+                .as("removed or changed since %s", RELEASED.getFileName())
                 .isEmpty();
-    }
-
-    @Test
-    @SuppressWarnings("deprecation") // The subject of the test.
-    void rehearsingStillMakesADryRun() {
-        assertThat(RequestFields.rehearsing(DeletePoolRequest.getDefaultInstance())
-                        .getValidateOnly())
-                .isTrue();
     }
 
     /** The declaration of each exported class, and of each of its members after that of the class. */
@@ -62,8 +48,7 @@ class ReleasedSignaturesTest {
 
     private static String javapOfThisBuild() throws IOException {
         String[] arguments = Stream.concat(
-                        Stream.of("-protected"),
-                        files("target/classes", ".class").stream().map(Path::toString))
+                        Stream.of("-protected"), classFiles().stream().map(Path::toString))
                 .toArray(String[]::new);
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
@@ -72,9 +57,11 @@ class ReleasedSignaturesTest {
         return text.toString();
     }
 
-    private static List<Path> files(String folder, String suffix) throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of(folder))) {
-            return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
+    private static List<Path> classFiles() throws IOException {
+        try (Stream<Path> all = Files.walk(Path.of("target/classes"))) {
+            return all.filter(file -> file.toString().endsWith(".class"))
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -49,7 +49,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class FrozenLevelTest {
 
-    /** Oldest first. */
+    /** The release whose brokers may share a log with this build. Only its protos are kept. */
+    private static final Release LAST = new Release("e6b79fcb", new FeatureLevel(6), 0);
+
     static List<Release> releases() {
         return List.of(
                 new Release("6e275b98", new FeatureLevel(3), 288),
@@ -63,15 +65,14 @@ class FrozenLevelTest {
     /** Unlike the other tests, this one also finds a field that no sample or history sets. */
     @Test
     void newContentOfLogsAndSnapshotsComesWithANewLevel() throws Exception {
-        Release newest = releases().get(releases().size() - 1);
         Set<String> added = new TreeSet<>();
         for (Descriptor root : List.of(LogEntry.getDescriptor(), SnapshotRecord.getDescriptor())) {
-            collectAdded(root, released(newest, root), new HashSet<>(), added);
+            collectAdded(root, released(root), new HashSet<>(), added);
         }
 
         assertThat(FeatureLevel.highest())
-                .as("the highest feature level, with %s added since release %s", added, newest.commit())
-                .isGreaterThanOrEqualTo(new FeatureLevel(newest.level().value() + (added.isEmpty() ? 0 : 1)));
+                .as("the highest feature level, with %s added since release %s", added, LAST.commit())
+                .isGreaterThanOrEqualTo(new FeatureLevel(LAST.level().value() + (added.isEmpty() ? 0 : 1)));
     }
 
     @ParameterizedTest
@@ -101,14 +102,13 @@ class FrozenLevelTest {
         assertThat(compared).as("digests compared").isEqualTo(release.digests());
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void theReleaseCanReadEveryCommandThatItsLevelAllows(Release release) throws Exception {
-        Descriptor released = released(release, Envelope.getDescriptor());
+    @Test
+    void theLastReleaseCanReadEveryCommandThatItsLevelAllows() throws Exception {
+        Descriptor released = released(Envelope.getDescriptor());
         List<Command> allowed = Samples.commands().stream()
                 // Only a new site is founded, at the level of its own brokers.
                 .filter(command ->
-                        !(command instanceof FoundSite) && release.level().covers(command.needs()))
+                        !(command instanceof FoundSite) && LAST.level().covers(command.needs()))
                 .toList();
 
         assertThat(allowed).isNotEmpty();
@@ -140,9 +140,8 @@ class FrozenLevelTest {
         }
     }
 
-    private static Descriptor released(Release release, Descriptor message)
-            throws IOException, DescriptorValidationException {
-        Path protos = SourceTree.resolve("proto/released/" + release.commit() + ".binpb");
+    private static Descriptor released(Descriptor message) throws IOException, DescriptorValidationException {
+        Path protos = SourceTree.resolve("proto/released/" + LAST.commit() + ".binpb");
         Map<String, FileDescriptor> files = new HashMap<>();
         // An image lists each file after those that it imports.
         for (FileDescriptorProto file :
