@@ -6,8 +6,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.config.DurationText;
 import io.usher.node.wire.SettingKey;
@@ -113,32 +111,6 @@ class SettingDeclarationsTest {
                         .filteredOn(
                                 key -> !List.of("display-name", "kind", "pools").contains(key.name()))
                         .allSatisfy(key -> assertThat(key.valueIn(object)).isEqualTo(SettingReader.defaultValue(key)));
-            }
-        }
-    }
-
-    /** The changes are batches, which need level 3, and higher ones for the branding and the security settings. */
-    @Test
-    void aSettingIsAcceptedFromItsDeclaredLevelOn() throws IOException {
-        try (SampleBroker broker = new SampleBroker();
-                SiteChanges site = new SiteChanges(broker)) {
-            for (int level = 3; level <= FeatureLevel.highest().value(); level++) {
-                broker.commit(new RaiseFeatureLevel(new FeatureLevel(level)));
-                for (Message object : OBJECTS) {
-                    for (SettingKey key : SettingKey.of(object.getDescriptorForType())) {
-                        boolean isFlag = key.field().getJavaType() == FieldDescriptor.JavaType.BOOLEAN;
-                        boolean hasValue = isFlag
-                                || (!key.declared().getMax().isEmpty()
-                                        && !key.field().isRepeated());
-                        if (hasValue && !(object instanceof SecuritySettings || object instanceof Branding)) {
-                            Object value =
-                                    isFlag ? true : value(key, key.declared().getMax(), 0);
-                            assertThat(refusal(site, object, key, value).isEmpty())
-                                    .as("%s at level %d", key, level)
-                                    .isEqualTo(level >= key.declared().getLevel());
-                        }
-                    }
-                }
             }
         }
     }

@@ -84,12 +84,9 @@ public final class SettingHelp {
         return key.field().getContainingType().equals(Host.getDescriptor()) ? "the pool's value" : "the site's value";
     }
 
-    /** Returns the sentences about new sites and the feature level; empty if there are none. */
+    /** Returns the sentence about new sites; empty if there is none. */
     public static String notes(SettingKey key) {
-        int level = key.declared().getLevel();
-        return ((key.declared().getOnForNewSites() ? "On for new sites. " : "")
-                        + (level > 0 ? "Needs feature level " + level + "." : ""))
-                .strip();
+        return key.declared().getOnForNewSites() ? "On for new sites." : "";
     }
 
     /** Returns what the help calls a value, or an item of a list. */

@@ -640,7 +640,7 @@ export const SETTINGS = {
   },
   "Pool.autoPower": {
     label: "Start and stop hosts with demand", option: "auto-power",
-    comment: "Whether hosts with a machine start and stop with demand. New sessions then go to the hosts that keep running, up to a load ceiling; at feature level 4, to the fullest host.",
+    comment: "Whether hosts with a machine start and stop with demand. New sessions then go to the hosts that keep running, up to a load ceiling.",
   },
   "Pool.minRunningHosts": {
     label: "Hosts that always run", max: "20000", option: "min-running-hosts",
@@ -664,7 +664,7 @@ export const SETTINGS = {
   },
   "Pool.holidays": {
     option: "holiday", clearOption: "no-holidays", label: "Holidays", max: "128",
-    comment: "Days without scheduled minimums, such as 2027-05-06. From feature level 5 on, also a yearly date such as 12-25, and an inclusive range of either, such as 12-24..01-01.",
+    comment: "Days without scheduled minimums, such as 2027-05-06, a yearly date such as 12-25, or an inclusive range of either, such as 12-24..01-01.",
   },
   "Pool.timeZone": {
     label: "Time zone", option: "time-zone",
@@ -844,7 +844,7 @@ export const SETTINGS = {
   "Site.userDomains": {
     label: "Domains in user names", default: "drop", option: "user-domains",
     constants: ["USER_DOMAINS_UNSPECIFIED","USER_DOMAINS_DROP","USER_DOMAINS_KEEP"],
-    comment: "Whether vera, CORP\\vera and vera@corp.example are one user. Keep domains if people in different domains share a name. Below feature level 3, names are one user only if they differ in nothing but case.",
+    comment: "Whether vera, CORP\\vera and vera@corp.example are one user. Keep domains if people in different domains share a name.",
   },
   "Site.domainAliases": {
     option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64",
