@@ -47,10 +47,12 @@
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jackson.version>2.23.0</jackson.version>
     <httpclient.version>5.7</httpclient.version>
     <nimbus.version>10.10</nimbus.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.6.8</logback.version>
@@ -60,7 +62,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- gRPC asks for 4.2.17; the newest patch of that line serves it and our own listeners. -->
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- Metrics in the words of Prometheus. -->
     <prometheus.version>1.10.0</prometheus.version>
@@ -74,7 +76,7 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <unboundid.version>7.0.6</unboundid.version>
     <uplot.version>1.6.30</uplot.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
 
     <!-- What generates code. Not every gRPC generator is published for Linux: see proto/README.md. -->
     <protoc-gen-grpc-java.version>1.85.1</protoc-gen-grpc-java.version>
@@ -361,6 +363,16 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -41,6 +41,10 @@
       <artifactId>usher-server</artifactId>
     </dependency>
 
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
     <!-- Annotations that Vert.x carries; javac warns without them. -->
     <dependency>
       <groupId>io.vertx</groupId>

@@ -74,6 +74,11 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
     </dependency>
+    <!-- The edit distance, for misspelled names. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+    </dependency>
     <!-- Issues certificates for the private CA. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

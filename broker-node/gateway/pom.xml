@@ -33,6 +33,10 @@
       <artifactId>usher-web</artifactId>
     </dependency>
 
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
     <!-- Checks passwords and reads groups in LDAP and Active Directory. -->
     <dependency>
       <groupId>com.unboundid</groupId>

@@ -21,6 +21,10 @@
       <artifactId>usher-common</artifactId>
     </dependency>
 
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
     <!-- Reads plain HTTP at the portal's TLS port, to redirect it. -->
     <dependency>
       <groupId>io.netty</groupId>
