@@ -5,10 +5,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.usher.node.process.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -46,11 +46,7 @@ public final class Prober implements AutoCloseable {
     private final AtomicLong askedAgain = new AtomicLong();
     private final Phaser open = new Phaser(1);
     private volatile boolean closed;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "prober");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService clock = DaemonThreads.timer("prober");
 
     /** @param limit how long a probe is repeated */
     public Prober(ProbeTarget site, Duration limit, First first) {

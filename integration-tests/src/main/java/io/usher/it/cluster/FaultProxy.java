@@ -1,6 +1,7 @@
 package io.usher.it.cluster;
 
 import io.usher.it.cluster.Link.Direction;
+import io.usher.node.process.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,9 +133,7 @@ final class FaultProxy implements Closeable {
     }
 
     private void daemon(String job, Runnable work) {
-        Thread thread = new Thread(work, "proxy-" + target.getPort() + "-" + job);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("proxy-" + target.getPort() + "-" + job, work);
     }
 
     @Override

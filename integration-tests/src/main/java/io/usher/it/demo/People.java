@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.it.client.CallOutcome;
 import io.usher.it.client.CallingClient;
 import io.usher.it.traffic.Farm;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
@@ -49,9 +50,7 @@ final class People implements AutoCloseable {
         this.client = client;
         this.count = count;
         for (int i = 0; i < atATime; i++) {
-            Thread thread = new Thread(this::come, "people-" + i);
-            thread.setDaemon(true);
-            threads.add(thread);
+            threads.add(DaemonThreads.named("people-" + i).newThread(this::come));
         }
         threads.forEach(Thread::start);
     }

@@ -2,6 +2,7 @@ package io.usher.it.faults;
 
 import io.usher.it.bench.ProbeTarget;
 import io.usher.it.bench.Prober;
+import io.usher.node.process.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -13,13 +14,12 @@ final class FixedRateLoad implements AutoCloseable {
 
     private final long intervalNanos;
     private final Prober prober;
-    private final Thread thread = new Thread(this::beat, "pulse");
+    private final Thread thread = DaemonThreads.named("pulse").newThread(this::beat);
     private volatile boolean stopped;
 
     private FixedRateLoad(ProbeTarget site, int perSecond) {
         intervalNanos = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
         prober = new Prober(site, PROBE_LIMIT, Prober.First.IN_TURN);
-        thread.setDaemon(true);
     }
 
     static FixedRateLoad start(ProbeTarget site, int perSecond) {

@@ -3,6 +3,7 @@ package io.usher.it.traffic;
 import io.grpc.StatusRuntimeException;
 import io.usher.it.client.Endpoint;
 import io.usher.it.client.UsherClient;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.DeletePoolRequest;
 import io.usher.proto.v1.GetPoolRequest;
@@ -53,10 +54,7 @@ public final class SteadyCalls implements AutoCloseable {
     public void add(Endpoint broker) {
         client.add(broker);
         String prefix = "steady" + CLIENTS.incrementAndGet() + "-";
-        Thread thread = new Thread(() -> work(broker.broker(), prefix), "steady-" + broker.broker());
-        thread.setDaemon(true);
-        threads.add(thread);
-        thread.start();
+        threads.add(DaemonThreads.start("steady-" + broker.broker(), () -> work(broker.broker(), prefix)));
     }
 
     /** Stops the clients of a broker. */

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.usher.it.client.UsherClient;
 import io.usher.it.history.WatchRecord;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.WatchSessionsRequest;
 import io.usher.proto.v1.WatchSessionsResponse;
@@ -37,9 +38,7 @@ public final class Watcher implements AutoCloseable {
         this.brokers = List.copyOf(brokers);
         this.after = after;
         this.seen = after;
-        thread = new Thread(context.wrap(this::watch), name);
-        thread.setDaemon(true);
-        thread.start();
+        thread = DaemonThreads.start(name, context.wrap(this::watch));
     }
 
     private void watch() {

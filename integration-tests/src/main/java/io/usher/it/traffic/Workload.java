@@ -2,6 +2,7 @@ package io.usher.it.traffic;
 
 import io.usher.it.client.CallOutcome;
 import io.usher.node.agent.Entry;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
@@ -55,9 +56,7 @@ public final class Workload implements AutoCloseable {
         for (int i = 0; i < clients.size(); i++) {
             RecordingClient client = clients.get(i);
             Random chance = new Random(seed * 1_000_003 + i);
-            Thread thread = new Thread(() -> work(client, chance), "people-" + i);
-            thread.setDaemon(true);
-            threads.add(thread);
+            threads.add(DaemonThreads.named("people-" + i).newThread(() -> work(client, chance)));
         }
         threads.forEach(Thread::start);
     }

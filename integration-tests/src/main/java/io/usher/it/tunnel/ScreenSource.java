@@ -1,5 +1,6 @@
 package io.usher.it.tunnel;
 
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,9 +23,7 @@ final class ScreenSource implements AutoCloseable {
     }
 
     private static void start(Runnable task) {
-        Thread thread = new Thread(task, "screen-source");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("screen-source", task);
     }
 
     private void accept() {

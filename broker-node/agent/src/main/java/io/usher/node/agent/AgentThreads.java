@@ -1,9 +1,9 @@
 package io.usher.node.agent;
 
+import io.usher.node.process.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 
 /**
  * The threads of an agent, or of many simulated ones.
@@ -18,17 +18,9 @@ public record AgentThreads(ScheduledExecutorService loop, ExecutorService source
     /** Starts the threads. */
     public static AgentThreads start() {
         return new AgentThreads(
-                Executors.newSingleThreadScheduledExecutor(named("agent-loop")),
-                Executors.newSingleThreadExecutor(named("agent-sources")),
-                Executors.newSingleThreadExecutor(named("agent-urgent")));
-    }
-
-    private static ThreadFactory named(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+                DaemonThreads.timer("agent-loop"),
+                Executors.newSingleThreadExecutor(DaemonThreads.named("agent-sources")),
+                Executors.newSingleThreadExecutor(DaemonThreads.named("agent-urgent")));
     }
 
     @Override

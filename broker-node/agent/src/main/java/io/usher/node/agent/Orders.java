@@ -1,5 +1,6 @@
 package io.usher.node.agent;
 
+import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.OverdueRequests;
@@ -7,12 +8,12 @@ import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.UserMessage;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.ConnectRequest.ActionReport;
 import io.usher.proto.v1.ConnectResponse.Order;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,8 +55,12 @@ final class Orders {
     private final RefusedSessions refusedSessions;
     private final BootClock clock;
     private final OverdueRequests ends;
-    /** Read by one attempt at a time, while no message is in progress. Written under its own lock. */
-    private final Map<String, ActionReport> remembered = new LinkedHashMap<>();
+    /** Read by one attempt at a time, while no message is in progress. */
+    private final Map<String, ActionReport> remembered = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(MAX_REMEMBERED)
+            .<String, ActionReport>build()
+            .asMap();
 
     /**
      * Results of orders.
@@ -180,11 +185,8 @@ final class Orders {
         if (messages.size() < 2) {
             return; // Shown with the others of its session.
         }
-        ExecutorService threads = Executors.newFixedThreadPool(Math.min(messages.size(), MESSAGES_AT_A_TIME), task -> {
-            Thread thread = new Thread(task, "agent-messages");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(
+                Math.min(messages.size(), MESSAGES_AT_A_TIME), DaemonThreads.named("agent-messages"));
         try {
             Map<String, List<Order>> bySession = messages.stream().collect(Collectors.groupingBy(Order::getKey));
             CompletableFuture.allOf(bySession.values().stream()
@@ -216,12 +218,7 @@ final class Orders {
     }
 
     private void remember(ActionReport report) {
-        synchronized (remembered) {
-            remembered.put(report.getOrderId(), report);
-            if (remembered.size() > MAX_REMEMBERED) {
-                remembered.remove(remembered.keySet().iterator().next());
-            }
-        }
+        remembered.put(report.getOrderId(), report);
     }
 
     private void tellSource(Order order) throws SessionSourceException {

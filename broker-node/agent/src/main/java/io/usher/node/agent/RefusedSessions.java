@@ -1,9 +1,9 @@
 package io.usher.node.agent;
 
+import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.ticket.Ticket;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -16,13 +16,14 @@ final class RefusedSessions {
     private static final int MAXIMUM = 10_000;
 
     /** When each session was ordered to end. */
-    private final Map<SessionId, LogPosition> orders = new LinkedHashMap<>();
+    private final Map<SessionId, LogPosition> orders = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(MAXIMUM)
+            .<SessionId, LogPosition>build()
+            .asMap();
 
     void add(SessionId session, LogPosition order) {
         orders.put(session, order);
-        if (orders.size() > MAXIMUM) {
-            orders.remove(orders.keySet().iterator().next());
-        }
     }
 
     void remove(SessionId session) {

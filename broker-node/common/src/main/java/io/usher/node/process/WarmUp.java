@@ -53,9 +53,7 @@ public final class WarmUp {
     /** Creates and runs an exercise on a thread of its own, if warm-ups are enabled. */
     public static void start(Callable<Exercise> exercise) {
         if (Boolean.getBoolean(ENABLED)) {
-            Thread thread = new Thread(() -> runAndLog(exercise), "warm-up");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("warm-up", () -> runAndLog(exercise));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.usher.node.telemetry;
 
+import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -17,8 +17,11 @@ final class Repetitions {
 
     private final LongSupplier nanoTime;
 
-    /** The least recently seen line comes first. */
-    private final Map<String, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Bucket> buckets = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(MAX_LINES)
+            .<String, Bucket>build()
+            .asMap();
 
     /** @param fullAt when the bucket has all its tokens again */
     private record Bucket(long fullAt, long leftOut) {}
@@ -38,9 +41,6 @@ final class Repetitions {
             return OptionalLong.empty();
         }
         buckets.put(key, new Bucket(now + untilFull + INTERVAL.toNanos(), 0));
-        if (buckets.size() > MAX_LINES) {
-            buckets.remove(buckets.keySet().iterator().next());
-        }
         return OptionalLong.of(bucket.leftOut());
     }
 }

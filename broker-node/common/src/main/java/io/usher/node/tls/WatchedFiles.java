@@ -1,5 +1,6 @@
 package io.usher.node.tls;
 
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -28,11 +28,7 @@ final class WatchedFiles<M> {
 
     private static final long PAUSE_MILLIS = 1_000;
 
-    private static final ScheduledExecutorService THREAD = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "tls-files");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledExecutorService THREAD = DaemonThreads.timer("tls-files");
 
     private static final Set<WatchedFiles<?>> ALL = ConcurrentHashMap.newKeySet();
 

@@ -4,6 +4,7 @@ import io.usher.core.Outcome;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.state.BrokerView;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.LogObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;

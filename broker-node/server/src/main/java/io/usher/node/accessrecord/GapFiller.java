@@ -1,5 +1,6 @@
 package io.usher.node.accessrecord;
 
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

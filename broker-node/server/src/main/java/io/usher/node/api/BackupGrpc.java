@@ -9,6 +9,7 @@ import io.usher.node.api.backup.BackupStarts;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.BackupServiceGrpc;
 import io.usher.proto.v1.ErrorReason;
@@ -17,10 +18,8 @@ import io.usher.proto.v1.SaveBackupResponse;
 import io.usher.proto.v1.StartBackupsRequest;
 import io.usher.proto.v1.StartBackupsResponse;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Serves backups over gRPC. The state is copied under the lock, in one pass over the tables; encoding and sending take
@@ -33,7 +32,7 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
 
     private final Calls calls;
     private final BackupStarts starts;
-    private final ThreadPoolExecutor thread;
+    private final ExecutorService thread = DaemonThreads.onDemand("backup", 1, MAX_WAITING);
 
     /** For a broker without a disk, which takes no scheduled backups. */
     public BackupGrpc(Calls calls) {
@@ -43,15 +42,6 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
     public BackupGrpc(Calls calls, BackupStarts starts) {
         this.starts = starts;
         this.calls = calls;
-        this.thread = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), BackupGrpc::thread);
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "backup");
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.peer.BackupLink;
 import io.usher.node.pki.Passphrase;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
@@ -43,11 +44,8 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
     static BackupWiring begin(BrokerServices.Foundation parts, BrokerThreads threads, CloseStack open) {
         ConfigStore store = SiteConfigWiring.store(parts.config(), parts.replication(), parts.channels(), threads);
         // Its own thread, since a backup's disk may hang without any harm to the broker.
-        ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, parts.config().siteId() + "/backups");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService worker = Executors.newSingleThreadExecutor(
+                DaemonThreads.named(parts.config().siteId() + "/backups"));
         open.addAll(worker::shutdownNow);
         ScheduledBackups backups = new ScheduledBackups(
                 new SiteSource(parts.replication(), store), writer(parts.config()), InstantSource.system(), worker);

@@ -4,6 +4,7 @@ import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.server.ApiPort;
 import io.usher.node.api.warmup.BrokerWarmUp;
 import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.process.EventLoops;
 import io.usher.node.process.WarmUp;
 import io.usher.node.replication.codec.LogFormat;
@@ -31,7 +32,7 @@ final class BrokerProcess {
 
     BrokerProcess(List<ServerConfig> configs) {
         // Takes a tenth of a second, and is needed once the storage is open.
-        inThread("log-format", BrokerProcess::loadLogFormat);
+        DaemonThreads.start("log-format", BrokerProcess::loadLogFormat);
         EventLoops.onePerProcessor();
         common = SharedResources.of(configs);
         runners =
@@ -58,7 +59,7 @@ final class BrokerProcess {
         AtomicInteger beginning = new AtomicInteger(runners.size());
         AtomicInteger left = new AtomicInteger(runners.size());
         for (BrokerRunner runner : runners) {
-            inThread("broker-of-" + runner.site(), () -> {
+            DaemonThreads.start("broker-of-" + runner.site(), () -> {
                 try {
                     runner.begin();
                     if (beginning.decrementAndGet() == 0) {
@@ -116,7 +117,7 @@ final class BrokerProcess {
     /** Each broker waits for other machines, or for its calls. */
     private void inParallel(Consumer<BrokerRunner> step) {
         List<Thread> ends = new ArrayList<>();
-        runners.forEach(runner -> ends.add(inThread("end-of-" + runner.site(), () -> step.accept(runner))));
+        runners.forEach(runner -> ends.add(DaemonThreads.start("end-of-" + runner.site(), () -> step.accept(runner))));
         for (Thread thread : ends) {
             try {
                 thread.join();
@@ -125,12 +126,5 @@ final class BrokerProcess {
                 return;
             }
         }
-    }
-
-    private static Thread inThread(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
     }
 }

@@ -2,15 +2,14 @@ package io.usher.node.broker;
 
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.process.AlignedTimer;
+import io.usher.node.process.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +46,8 @@ record BrokerThreads(
     /** @param site is in their names, since one process may run the brokers of several */
     static BrokerThreads start(SiteId site) {
         String prefix = site + "/";
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(2, named(prefix + "duties"));
+        ScheduledThreadPoolExecutor timer =
+                new ScheduledThreadPoolExecutor(2, DaemonThreads.numbered(prefix + "duties"));
         timer.setRemoveOnCancelPolicy(true);
         ThreadPoolExecutor signing =
                 pool(Runtime.getRuntime().availableProcessors(), SIGNATURES_WAITING, prefix + "tickets");
@@ -81,17 +81,8 @@ record BrokerThreads(
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(waiting),
-                named(name),
+                DaemonThreads.numbered(name),
                 new ThreadPoolExecutor.CallerRunsPolicy());
-    }
-
-    private static ThreadFactory named(String name) {
-        AtomicInteger count = new AtomicInteger();
-        return work -> {
-            Thread thread = new Thread(work, name + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.usher.node.power.DriverException;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.power.PowerDriver;
 import io.usher.node.power.clone.CloneDriver;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.PrimaryTerm;
@@ -144,10 +145,7 @@ final class PowerReconciler {
                 .toList();
         for (PowerJob job : ready) {
             if (hasRoom(job.task())) {
-                Thread thread =
-                        new Thread(() -> step(job), "power-" + job.task().host());
-                thread.setDaemon(true);
-                thread.start();
+                Thread thread = DaemonThreads.start("power-" + job.task().host(), () -> step(job));
                 running.put(job.task(), thread);
             }
         }

@@ -1,11 +1,11 @@
 package io.usher.node.oidc;
 
 import com.nimbusds.jose.jwk.JWKSet;
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,11 +29,7 @@ public final class OidcTokens implements AutoCloseable {
     private final KeySource source;
     private final Clock clock;
     private final AtomicBoolean isUnderWay = new AtomicBoolean();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread made = new Thread(work, "oidc-keys");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread = DaemonThreads.timer("oidc-keys");
 
     private volatile TokenCheck check;
     private volatile boolean isReached;

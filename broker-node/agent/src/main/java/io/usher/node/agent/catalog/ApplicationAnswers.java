@@ -1,7 +1,7 @@
 package io.usher.node.agent.catalog;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.protobuf.ByteString;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.wire.ApplicationLists;
 import io.usher.proto.v1.ApplicationAnswer;
 import io.usher.proto.v1.ApplicationQuestion;
@@ -13,13 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,14 +118,6 @@ public final class ApplicationAnswers {
     }
 
     private static Executor thread(String name) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                1,
-                1,
-                10,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
-                new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return DaemonThreads.onDemand(name, 1, MAX_WAITING);
     }
 }

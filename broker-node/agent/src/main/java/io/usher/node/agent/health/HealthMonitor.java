@@ -1,8 +1,8 @@
 package io.usher.node.agent.health;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.core.model.health.HealthReport;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.HealthProblem;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -28,10 +28,7 @@ public final class HealthMonitor {
     /** Leaves a probe the time to report its own timeout. */
     private static final Duration OVERDUE = HealthCheck.TIMEOUT.plusSeconds(1);
 
-    static final Executor THREADS = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
-            .setNameFormat("health-check-%d")
-            .setDaemon(true)
-            .build());
+    static final Executor THREADS = Executors.newCachedThreadPool(DaemonThreads.numbered("health-check"));
 
     private final List<Tracked> checks;
     private final BootClock clock;

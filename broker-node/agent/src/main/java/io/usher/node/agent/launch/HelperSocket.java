@@ -1,5 +1,6 @@
 package io.usher.node.agent.launch;
 
+import io.usher.node.process.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -34,7 +35,7 @@ final class HelperSocket implements Closeable {
 
     private final ServerSocketChannel server;
     private final Selector selector;
-    private final Thread acceptor = new Thread(this::acceptAll, "agent-helpers");
+    private final Thread acceptor = DaemonThreads.named("agent-helpers").newThread(this::acceptAll);
     private final BlockingQueue<Accepted> accepted = new ArrayBlockingQueue<>(MAX_NEW_PER_POLL);
     private final List<HelperConnection> connections = new ArrayList<>();
     private final ByteBuffer buffer = HelperConnection.newBuffer();
@@ -56,7 +57,6 @@ final class HelperSocket implements Closeable {
             server.bind(UnixDomainSocketAddress.of(path));
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
             HelperSocket socket = new HelperSocket(server, Selector.open());
-            socket.acceptor.setDaemon(true);
             socket.acceptor.start();
             return socket;
         } catch (IOException e) {

@@ -2,12 +2,12 @@ package io.usher.node.agent.load;
 
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,11 +29,7 @@ public final class LoginCounter implements LoadSource {
     private final LoadSource load;
     private final Query query;
     private final Path directory;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread created = new Thread(task, "agent-logins");
-        created.setDaemon(true);
-        return created;
-    });
+    private final ScheduledExecutorService thread = DaemonThreads.timer("agent-logins");
     private Optional<FileTime> counted = Optional.empty();
     private boolean failed;
     private volatile int logins;

@@ -8,12 +8,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.usher.core.model.host.CounterReading;
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +42,7 @@ public final class ProgramCounters implements AutoCloseable {
 
     private final List<String> program;
     private final BoundedCommand runner = new BoundedCommand(TIME_LIMIT, MAXIMUM_OUTPUT_BYTES);
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread created = new Thread(task, "agent-counters");
-        created.setDaemon(true);
-        return created;
-    });
+    private final ScheduledExecutorService thread = DaemonThreads.timer("agent-counters");
     private volatile List<CounterReading> latest = List.of();
     private volatile boolean failed;
 

@@ -2,6 +2,7 @@ package io.usher.node.agent.logon;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.usher.node.process.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -31,7 +32,7 @@ final class LogonQueue {
                 10,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(maxWaiting),
-                task -> LogonAnswers.daemon(task, name));
+                DaemonThreads.named(name));
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -3,6 +3,7 @@ package io.usher.node.agent.logon;
 import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.nla.HostHandshake;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.wire.HostNames;
 import java.io.IOException;
 import java.net.Socket;
@@ -63,7 +64,7 @@ public final class SessionHostCertificate {
         Duration now = clock.sinceBoot();
         if (latest.isCompletedExceptionally() || now.minus(askedAt).compareTo(REMEMBERED) > 0) {
             CompletableFuture<byte[]> next = new CompletableFuture<>();
-            LogonAnswers.daemon(() -> learn(next), "session-host-certificate").start();
+            DaemonThreads.start("session-host-certificate", () -> learn(next));
             latest = next.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             askedAt = now;
         }

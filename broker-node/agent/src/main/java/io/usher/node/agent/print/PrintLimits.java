@@ -4,8 +4,8 @@ import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +46,7 @@ public final class PrintLimits {
     /** Watches this machine's printer, whenever it has one, until the process ends. */
     public static void start() {
         PrintLimits limits = new PrintLimits(new Printer(Duration.ofSeconds(20)), Ticker.systemTicker());
-        var unused = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
-                        .setNameFormat("print-limits")
-                        .setDaemon(true)
-                        .build())
+        var unused = DaemonThreads.timer("print-limits")
                 .scheduleWithFixedDelay(limits::tick, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -1,11 +1,11 @@
 package io.usher.node.agent.process;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.Entry;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.agent.shadow.Shadows;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.TicketPolicy;
@@ -26,10 +26,7 @@ import java.util.concurrent.Executors;
  */
 record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier verifier) implements TicketPolicy {
     /** The listener's throttle limits how many connections are verified at a time. */
-    private static final Executor VERIFYING = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
-            .setNameFormat("agent-verify-%d")
-            .setDaemon(true)
-            .build());
+    private static final Executor VERIFYING = Executors.newCachedThreadPool(DaemonThreads.numbered("agent-verify"));
 
     @Override
     public CompletionStage<Void> verify(InetSocketAddress local, InetSocketAddress sessionHost) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.proto.v1.ConnectRequest.Answer;
@@ -82,9 +83,7 @@ final class Shadow {
     }
 
     void start(List<String> program) {
-        Thread thread = new Thread(() -> run(program), "agent-shadow");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("agent-shadow", () -> run(program));
     }
 
     private void run(List<String> program) {

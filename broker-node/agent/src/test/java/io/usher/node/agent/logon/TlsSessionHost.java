@@ -7,6 +7,7 @@ import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.pki.Credentials;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.testing.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +34,7 @@ public final class TlsSessionHost implements AutoCloseable {
     final AtomicInteger connections = new AtomicInteger();
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-    private final Thread server = LogonAnswers.daemon(this::serve, "tls-session-host");
+    private final Thread server = DaemonThreads.named("tls-session-host").newThread(this::serve);
     private volatile Optional<SSLContext> tls = Optional.empty();
 
     /** Starts one that speaks no TLS yet. */

@@ -4,6 +4,7 @@ import io.usher.client.CallFailedException;
 import io.usher.node.cli.FailureText;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.config.Address;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.GetStateDigestRequest;
 import io.usher.proto.v1.GetStateDigestResponse;
@@ -86,11 +87,7 @@ final class DigestComparison implements AutoCloseable {
 
     private Map<String, GetStateDigestResponse> round(Collection<String> brokers, long revision) {
         // One thread for each broker, so that all look at nearly the same moment.
-        Executor thread = task -> {
-            Thread started = new Thread(task, "digest");
-            started.setDaemon(true);
-            started.start();
-        };
+        Executor thread = task -> DaemonThreads.start("digest", task);
         Map<String, CompletableFuture<Optional<GetStateDigestResponse>>> answers = new HashMap<>();
         List.copyOf(brokers)
                 .forEach(broker ->

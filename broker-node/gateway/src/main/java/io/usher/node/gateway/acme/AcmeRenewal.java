@@ -2,10 +2,10 @@ package io.usher.node.gateway.acme;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.node.acme.AcmeState;
 import io.usher.node.acme.AcmeState.Failure;
 import io.usher.node.gateway.acme.CertificateIssuer.RenewalWindow;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -56,8 +56,7 @@ final class AcmeRenewal implements AutoCloseable {
     private static final Duration SHORTEST_POLL = Duration.ofMinutes(1);
     private static final Duration LONGEST_POLL = Duration.ofDays(1);
 
-    private static final ThreadFactory THREADS =
-            new ThreadFactoryBuilder().setNameFormat("acme-%d").setDaemon(true).build();
+    private static final ThreadFactory THREADS = DaemonThreads.numbered("acme");
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(THREADS);
     private final AcmeState state;

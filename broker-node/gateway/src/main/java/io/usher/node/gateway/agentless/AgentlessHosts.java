@@ -7,6 +7,7 @@ import io.usher.node.agent.AgentThreads;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.SessionReachability;
 import io.usher.node.gateway.config.ExporterConfig;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.process.KernelBootClock;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -69,11 +69,7 @@ public final class AgentlessHosts implements AutoCloseable {
     private final Set<HostId> probing = new HashSet<>();
     private boolean isListing;
     private final RdpListener listener;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "agentless-hosts");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = DaemonThreads.timer("agentless-hosts");
 
     /**
      * The settings of this part of a gateway.

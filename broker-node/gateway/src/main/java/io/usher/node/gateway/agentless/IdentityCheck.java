@@ -1,12 +1,12 @@
 package io.usher.node.gateway.agentless;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.SiteClient;
 import io.usher.node.agent.health.CheckResult;
 import io.usher.node.agent.health.HealthCheck;
 import io.usher.node.config.Address;
 import io.usher.node.process.BootClock;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.HealthProblem;
 import io.usher.proto.v1.HostIdentity;
@@ -34,10 +34,7 @@ final class IdentityCheck {
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
 
     /** At most one for each host. */
-    private static final Executor THREADS = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
-            .setNameFormat("host-identity-%d")
-            .setDaemon(true)
-            .build());
+    private static final Executor THREADS = Executors.newCachedThreadPool(DaemonThreads.numbered("host-identity"));
 
     private final ListedHost host;
     private final IdentityProbe probe;

@@ -5,6 +5,7 @@ import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
 import io.usher.node.enrollment.RotationFollower;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.node.wire.KnownBrokersFile;
 import io.usher.proto.v1.BrokerServiceGrpc;
@@ -13,7 +14,6 @@ import io.usher.proto.v1.ListEndpointsResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +44,7 @@ final class LearnedBrokers {
 
     /** Follows the site for as long as the process lives. */
     void repeat(RotationFollower.Site site) {
-        var unused = Executors.newSingleThreadScheduledExecutor(work -> {
-                    Thread asking = new Thread(work, "known-brokers");
-                    asking.setDaemon(true);
-                    return asking;
-                })
+        var unused = DaemonThreads.timer("known-brokers")
                 .scheduleWithFixedDelay(() -> update(site), 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
     }
 

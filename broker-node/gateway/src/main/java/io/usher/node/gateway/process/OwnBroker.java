@@ -1,15 +1,14 @@
 package io.usher.node.gateway.process;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.SessionServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -31,10 +30,7 @@ final class OwnBroker implements AutoCloseable {
 
     private final SiteClient client;
     private final Address broker;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
-            .setNameFormat("own-broker")
-            .setDaemon(true)
-            .build());
+    private final ScheduledExecutorService timer = DaemonThreads.timer("own-broker");
 
     /** @param broker the first configured one, which is on this machine if any is */
     OwnBroker(SiteClient client, Address broker) {

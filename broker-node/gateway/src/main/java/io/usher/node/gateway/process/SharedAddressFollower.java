@@ -1,9 +1,9 @@
 package io.usher.node.gateway.process;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.portal.PortalTls;
+import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.GetPortalIdentityRequest;
 import io.usher.proto.v1.GetPortalIdentityResponse;
 import io.usher.proto.v1.SharedAddressServiceGrpc;
@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -28,10 +27,7 @@ final class SharedAddressFollower implements AutoCloseable {
     private final SiteClient client;
     private final Optional<PortalTls> tls;
     private final VirtualIp virtualIp;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
-            .setNameFormat("shared-address")
-            .setDaemon(true)
-            .build());
+    private final ScheduledExecutorService timer = DaemonThreads.timer("shared-address");
     private boolean isFailing;
 
     SharedAddressFollower(SiteClient client, Optional<PortalTls> tls, VirtualIp virtualIp) {

@@ -1,17 +1,15 @@
 package io.usher.node.api.call;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.grpc.Context;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.ReplicationException;
 import io.usher.proto.v1.ErrorReason;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A thread for calls that compute for a long time. It serves one at a time, and none whose caller has left. */
@@ -19,20 +17,13 @@ public final class CallWorker implements AutoCloseable {
 
     private final String name;
     private final int maxWaiting;
-    private final ThreadPoolExecutor thread;
+    private final ExecutorService thread;
 
     /** Creates the worker; {@code name} is a noun for one piece of work, such as "forecast". */
     public CallWorker(String name, int maxWaiting) {
         this.name = name;
         this.maxWaiting = maxWaiting;
-        thread = new ThreadPoolExecutor(
-                1,
-                1,
-                1,
-                TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(maxWaiting),
-                new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
-        thread.allowCoreThreadTimeOut(true);
+        thread = DaemonThreads.onDemand(name, 1, maxWaiting);
     }
 
     /**

@@ -19,6 +19,7 @@ import io.usher.node.power.DriverException;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.power.clone.CloneDriver;
 import io.usher.node.power.clone.Mark;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.CheckTemplateRequest;
 import io.usher.proto.v1.CheckTemplateResponse;
@@ -113,11 +114,9 @@ public final class TemplateChecks {
             return CompletableFuture.completedStage(
                     new Result(List.of("other checks are running; try again"), List.of()));
         }
-        return CompletableFuture.supplyAsync(() -> run(driver, driverCall, known, template), work -> {
-                    Thread thread = new Thread(work, "template-check");
-                    thread.setDaemon(true);
-                    thread.start();
-                })
+        return CompletableFuture.supplyAsync(
+                        () -> run(driver, driverCall, known, template),
+                        work -> DaemonThreads.start("template-check", work))
                 .whenComplete((result, failure) -> running.release());
     }
 

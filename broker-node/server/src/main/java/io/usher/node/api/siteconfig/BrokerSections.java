@@ -4,6 +4,7 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Deadline;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
@@ -116,15 +117,10 @@ public final class BrokerSections {
                 return CompletableFuture.completedFuture(
                         result(List.of(Step.failed("Start the test", "too many tests are running; try again"))));
             }
-            return CompletableFuture.supplyAsync(() -> result(test.apply(candidate)), BrokerSections::inNewThread)
+            return CompletableFuture.supplyAsync(
+                            () -> result(test.apply(candidate)), task -> DaemonThreads.start("config-test", task))
                     .whenComplete((done, failure) -> tests.release());
         });
-    }
-
-    private static void inNewThread(Runnable task) {
-        Thread thread = new Thread(task, "config-test");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private List<SiteConfigTestResult> result(List<Step> steps) {

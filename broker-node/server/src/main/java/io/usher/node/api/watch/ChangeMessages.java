@@ -1,15 +1,14 @@
 package io.usher.node.api.watch;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.MessageLite;
 import io.usher.core.event.Event;
 import io.usher.node.api.call.Headers;
 import io.usher.node.feed.FeedEntry;
 import io.usher.node.feed.FeedPosition;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,8 +23,12 @@ final class ChangeMessages {
     private record Key(Object selection, long revision) {}
 
     private final Headers headers;
-    private final Map<Key, MessageLite> kept = new LinkedHashMap<>();
-    private long bytes;
+    private final Cache<Key, MessageLite> kept = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(MAX_BYTES)
+            // A larger message is kept too, alone: it is the costliest one to build again.
+            .weigher((Key key, MessageLite message) -> Math.min(message.getSerializedSize(), MAX_BYTES))
+            .build();
 
     ChangeMessages(Headers headers) {
         this.headers = headers;
@@ -35,7 +38,7 @@ final class ChangeMessages {
     <E, R extends MessageLite> Optional<R> of(Watch<?, E, R> watch, FeedEntry entry) {
         Key key = new Key(watch.selection(), entry.revision());
         @SuppressWarnings("unchecked") // Equal selections belong to one kind of watch.
-        R known = (R) kept.get(key);
+        R known = (R) kept.getIfPresent(key);
         if (known != null) {
             return Optional.of(known);
         }
@@ -47,22 +50,12 @@ final class ChangeMessages {
             return Optional.empty();
         }
         R message = watch.message(headers.of(entry.revision(), entry.time()), changes, false);
-        keep(key, message);
+        kept.put(key, message);
         return Optional.of(message);
     }
 
     /** Returns a message without changes. */
     <R extends MessageLite> R progress(Watch<?, ?, R> watch, FeedPosition position) {
         return watch.message(headers.of(position.revision(), position.time()), List.of(), false);
-    }
-
-    private void keep(Key key, MessageLite message) {
-        Iterator<MessageLite> oldest = kept.values().iterator();
-        while (bytes > MAX_BYTES) {
-            bytes -= oldest.next().getSerializedSize();
-            oldest.remove();
-        }
-        kept.put(key, message);
-        bytes += message.getSerializedSize();
     }
 }

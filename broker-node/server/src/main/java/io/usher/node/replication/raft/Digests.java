@@ -1,6 +1,7 @@
 package io.usher.node.replication.raft;
 
 import io.usher.core.state.digest.StateDigest;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Fingerprint;
 import io.usher.node.replication.ReplicationException;
@@ -37,18 +38,12 @@ final class Digests implements OwnFingerprints {
     private final Supplier<Optional<RaftServer.Division>> division;
 
     /** Not on the reply threads: the digest of a large site takes seconds. */
-    private final DigestQueue queue = new DigestQueue(Digests::startThread);
+    private final DigestQueue queue = new DigestQueue(work -> DaemonThreads.start("digests", work));
 
     Digests(Replica replica, Snapshots snapshots, Supplier<Optional<RaftServer.Division>> division) {
         this.replica = replica;
         this.snapshots = snapshots;
         this.division = division;
-    }
-
-    private static void startThread(Runnable work) {
-        Thread thread = new Thread(work, "digests");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     CompletionStage<StateDigestAt> at(long minRevision, Deadline deadline) {

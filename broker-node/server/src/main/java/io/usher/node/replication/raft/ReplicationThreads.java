@@ -2,6 +2,7 @@ package io.usher.node.replication.raft;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.client.Background;
 import java.time.Duration;
 import java.util.Queue;
@@ -16,7 +17,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,27 +61,33 @@ final class ReplicationThreads implements AutoCloseable {
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(REPLY_QUEUE),
-                named(broker + "-reply"),
+                DaemonThreads.numbered(broker + "-reply"),
                 // A reply is never dropped: when all threads are busy, the submitting thread delivers it.
                 new ThreadPoolExecutor.CallerRunsPolicy());
         leadership = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(EVENT_QUEUE), named(broker + "-leadership"));
+                1,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(EVENT_QUEUE),
+                DaemonThreads.numbered(broker + "-leadership"));
         snapshots = new ThreadPoolExecutor(
-                0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(1), named(broker + "-snapshot"));
+                0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(1), DaemonThreads.numbered(broker + "-snapshot"));
         votes = new ThreadPoolExecutor(
-                0, VOTE_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), named(broker + "-votes"));
+                0,
+                VOTE_THREADS,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                DaemonThreads.numbered(broker + "-votes"));
         shortTasks = new ThreadPoolExecutor(
-                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(EVENT_QUEUE), named(broker + "-errands"));
-        timerThreads = named(broker + "-replication-timer");
-    }
-
-    private static ThreadFactory named(String name) {
-        AtomicInteger last = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, name + "-" + last.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
+                1,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(EVENT_QUEUE),
+                DaemonThreads.numbered(broker + "-errands"));
+        timerThreads = DaemonThreads.numbered(broker + "-replication-timer");
     }
 
     Executor replies() {
