@@ -1,27 +1,40 @@
 package io.usher.node.oidc;
 
-import static io.usher.node.oidc.FormText.with;
-
-import com.google.common.hash.Hashing;
-import com.nimbusds.jose.util.Base64URL;
-import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.LogoutRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.text.ParseException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.minidev.json.JSONObject;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +44,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class OidcClient {
     private static final Logger LOG = LoggerFactory.getLogger(OidcClient.class);
-    private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int RANDOM_BYTES = 32;
     private static final int MAX_QUOTED = 300;
 
     private final OidcClientSettings settings;
     private final ProxySelector proxy;
-    private final KeySource provider;
+    private final Provider provider;
     private final UserClaims userClaims;
-    private final ProviderEndpoints endpoints;
+    private volatile boolean isClientRejected;
     private volatile boolean lacksRefreshTokens;
 
     /**
@@ -84,13 +95,13 @@ public final class OidcClient {
     }
 
     /** The secrets of one sign-in. */
-    private record Pending(String state, String nonce, String verifier) {
+    private record Pending(State state, Nonce nonce, CodeVerifier verifier) {
         static Pending parse(String text) throws TokenException {
             if (!text.matches("[\\w-]{43}(\\.[\\w-]{43}){2}")) {
                 throw refused("this browser has no sign-in in progress, or it has expired");
             }
             String[] parts = text.split("\\.", -1);
-            return new Pending(parts[0], parts[1], parts[2]);
+            return new Pending(new State(parts[0]), new Nonce(parts[1]), new CodeVerifier(parts[2]));
         }
     }
 
@@ -107,9 +118,11 @@ public final class OidcClient {
     public OidcClient(OidcClientSettings settings, ProxySelector proxy) throws IOException {
         this.settings = settings;
         this.proxy = proxy;
-        this.provider = new KeySource(settings.tokens(), KeySource.TIME, proxy);
+        this.provider = new Provider(settings.tokens(), Provider.TIME, proxy);
         this.userClaims = new UserClaims(settings, provider);
-        this.endpoints = new ProviderEndpoints(settings, provider);
+        if (settings.secret().isPresent()) {
+            settings.secret().get().read();
+        }
     }
 
     public OidcClientSettings settings() {
@@ -129,11 +142,11 @@ public final class OidcClient {
     /** Fetches what every sign-in needs. Returns what is wrong, also if the provider has last rejected this client. */
     public Optional<String> problem() {
         try {
-            var unused = asking(() -> provider.keys(provider.discover()));
+            var unused = asking(provider::fetchKeys);
         } catch (TokenException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        return endpoints.isClientRejected()
+        return isClientRejected
                 ? Optional.of(
                         "the provider rejects the client " + settings.clientId() + ", whose secret may have expired")
                 : Optional.empty();
@@ -160,27 +173,19 @@ public final class OidcClient {
      * @throws TokenException a temporary one, when the provider cannot be asked
      */
     public Start begin(URI redirect) throws TokenException {
-        Pending pending = new Pending(random(), random(), random());
-        byte[] challenge = Hashing.sha256()
-                .hashString(pending.verifier(), StandardCharsets.US_ASCII)
-                .asBytes();
-        Map<String, String> query = new LinkedHashMap<>();
-        query.put("response_type", "code");
-        query.put("client_id", settings.clientId());
-        query.put("redirect_uri", redirect.toString());
-        query.put(
-                "scope",
-                Stream.concat(Stream.of("openid"), settings.scopes().stream())
-                        .distinct()
-                        .collect(Collectors.joining(" ")));
-        query.put("state", pending.state());
-        query.put("nonce", pending.nonce());
-        query.put("code_challenge", Base64URL.encode(challenge).toString());
-        query.put("code_challenge_method", "S256");
-        query.putAll(settings.extraParameters());
+        Pending pending = new Pending(new State(), new Nonce(), new CodeVerifier());
+        Scope scope = Scope.parse("openid " + String.join(" ", settings.scopes()));
+        var request = new AuthenticationRequest.Builder(
+                        ResponseType.CODE, scope, new ClientID(settings.clientId()), redirect)
+                .endpointURI(asking(() -> Provider.required(provider.document(), "authorization_endpoint")))
+                .state(pending.state())
+                .nonce(pending.nonce())
+                .codeChallenge(pending.verifier(), CodeChallengeMethod.S256);
+        settings.extraParameters().forEach(request::customParameter);
         return new Start(
-                with(asking(() -> endpoints.required("authorization_endpoint")), query),
-                String.join(".", pending.state(), pending.nonce(), pending.verifier()));
+                request.build().toURI(),
+                pending.state() + "." + pending.nonce() + "."
+                        + pending.verifier().getValue());
     }
 
     /**
@@ -192,20 +197,20 @@ public final class OidcClient {
      */
     public SignedIn finish(URI redirect, String pending, Map<String, String> query) throws TokenException {
         Pending begun = Pending.parse(pending);
-        String code = code(begun, query);
+        AuthorizationCode code = code(begun, query);
         return asking(() -> {
-            Map<String, Object> tokens = redeem(code, redirect, begun);
-            String idToken = JSONObjectUtils.getString(tokens, "id_token");
-            if (idToken == null) {
+            // Not an OIDCTokenResponse, which requires the access token that Azure AD B2C omits.
+            JSONObject tokens = redeem(new AuthorizationCodeGrant(code, redirect, begun.verifier()));
+            if (!(tokens.get("id_token") instanceof String idToken)) {
                 throw refused("the provider sent no ID token; allow the scope openid for this client");
             }
             // A provider that signs with a shared secret may publish no keys, which would hide the cause.
             TokenCheck.requireAlgorithm(idToken);
             // Keys that are fetched for each sign-in are never out of date.
-            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(endpoints.discovery()));
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(provider.document()));
             JWTClaimsSet claims = check.verified(idToken);
             requireOwn(claims, begun);
-            JWTClaimsSet all = completed(claims, tokens);
+            JWTClaimsSet all = userClaims.completed(claims, tokens);
             TokenHolder holder = check.holder(all);
             if (!settings.allows(holder.user())) {
                 throw refused("the user's domain is not in sign-in.oidc.domains; add it there if it is yours");
@@ -233,61 +238,66 @@ public final class OidcClient {
      */
     public Optional<Refreshed> refresh(String refreshToken) throws TokenException {
         return asking(() -> {
-            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(endpoints.discovery()));
-            KeySource.Answer answer =
-                    endpoints.post(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+            TokenCheck check = TokenCheck.ofIdTokens(settings.tokens(), provider.keys(provider.document()));
+            Provider.Answer answer = token(new RefreshTokenGrant(new RefreshToken(refreshToken)));
             // Auth0 answers 403, and AD FS 401.
-            if (answer.status() / 100 == 4 && answer.hasError("invalid_grant")) {
+            if (answer.status() / 100 == 4 && answer.is(OAuth2Error.INVALID_GRANT)) {
                 return Optional.empty();
             }
-            Map<String, Object> tokens = JSONObjectUtils.parse(answer.successful());
+            JSONObject tokens = answer.json();
             String next = refreshToken(tokens).orElse(refreshToken);
             // A provider need not send another ID token.
             if (!(tokens.get("id_token") instanceof String idToken)) {
                 return Optional.of(new Refreshed(Optional.empty(), List.of(), next));
             }
-            TokenHolder holder = check.holder(completed(check.verified(idToken), tokens));
+            TokenHolder holder = check.holder(userClaims.completed(check.verified(idToken), tokens));
             return Optional.of(new Refreshed(Optional.of(holder.user()), holder.groups(), next));
         });
     }
 
-    private static Optional<String> refreshToken(Map<String, Object> tokens) throws ParseException {
-        return Optional.ofNullable(JSONObjectUtils.getString(tokens, "refresh_token"));
+    private static Optional<String> refreshToken(JSONObject tokens) throws ParseException {
+        return Optional.ofNullable(JSONObjectUtils.getString(tokens, "refresh_token", null))
+                .filter(token -> !token.isBlank());
     }
 
-    private String code(Pending begun, Map<String, String> query) throws TokenException {
-        if (!isSame(begun.state(), query.getOrDefault("state", ""))) {
+    private AuthorizationCode code(Pending begun, Map<String, String> query) throws TokenException {
+        if (!isSame(begun.state().getValue(), query.getOrDefault("state", ""))) {
             throw refused("the state parameter does not match the sign-in that this browser started");
         }
         String issuer = settings.tokens().issuer().toString();
         if (!query.getOrDefault("iss", issuer).equals(issuer)) {
             throw refused("the response does not come from the issuer " + issuer);
         }
-        String code = query.get("code");
-        if (code == null || query.containsKey("error")) {
-            throw refused("the provider refused the sign-in: " + error(query));
+        String code = query.getOrDefault("code", "");
+        if (code.isBlank() || query.containsKey("error")) {
+            throw refused("the provider refused the sign-in: "
+                    + describe(query.get("error"), query.get("error_description")));
         }
-        return code;
+        return new AuthorizationCode(code);
     }
 
-    private Map<String, Object> redeem(String code, URI redirect, Pending begun)
+    private JSONObject redeem(AuthorizationGrant grant)
             throws IOException, InterruptedException, ParseException, TokenException {
-        Map<String, String> form = new LinkedHashMap<>();
-        form.put("grant_type", "authorization_code");
-        form.put("code", code);
-        form.put("redirect_uri", redirect.toString());
-        form.put("code_verifier", begun.verifier());
-        KeySource.Answer answer = endpoints.post(form);
-        if (answer.status() == 400 || answer.status() == 401 || answer.hasError("invalid_grant")) {
-            throw refused(
-                    "the provider rejected the code or this client: " + error(JSONObjectUtils.parse(answer.body())));
+        Provider.Answer answer = token(grant);
+        if (answer.status() == 400 || answer.status() == 401 || answer.is(OAuth2Error.INVALID_GRANT)) {
+            throw refused("the provider rejected the code or this client: "
+                    + describe(answer.error().getCode(), answer.error().getDescription()));
         }
-        return JSONObjectUtils.parse(answer.successful());
+        return answer.json();
     }
 
-    /** Section 3.1.3.7 of OpenID Connect Core, as far as it goes beyond the checks of every token. */
+    private Provider.Answer token(AuthorizationGrant grant) throws IOException, InterruptedException, ParseException {
+        Provider.Answer answer = provider.token(settings, grant);
+        isClientRejected = answer.is(OAuth2Error.INVALID_CLIENT);
+        return answer;
+    }
+
+    /**
+     * Section 3.1.3.7 of OpenID Connect Core, beyond the checks of every token. IDTokenValidator lets a wrong azp pass.
+     */
     private void requireOwn(JWTClaimsSet claims, Pending begun) throws TokenException {
-        if (!(claims.getClaim("nonce") instanceof String nonce) || !isSame(begun.nonce(), nonce)) {
+        if (!(claims.getClaim("nonce") instanceof String nonce)
+                || !isSame(begun.nonce().getValue(), nonce)) {
             throw refused("the ID token belongs to another sign-in");
         }
         Object party = claims.getClaim("azp");
@@ -297,12 +307,6 @@ public final class OidcClient {
         }
     }
 
-    private JWTClaimsSet completed(JWTClaimsSet claims, Map<String, Object> tokens)
-            throws IOException, InterruptedException, ParseException, TokenException {
-        return userClaims.completed(
-                claims, tokens, settings.usesUserInfo() ? endpoints.find("userinfo_endpoint") : Optional.empty());
-    }
-
     /**
      * Returns where a browser goes to sign out at the provider; empty if that has no such page or cannot be asked, or
      * if the user signed in before the provider or client was replaced.
@@ -310,15 +314,14 @@ public final class OidcClient {
      * @param back where the provider sends the browser afterwards
      */
     public Optional<URI> signOut(Optional<String> idToken, URI back) {
-        if (idToken.isPresent() && !isOwn(idToken.get())) {
+        Optional<JWT> hint = idToken.flatMap(this::own);
+        if (idToken.isPresent() && hint.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, String> query = new LinkedHashMap<>();
-        query.put("client_id", settings.clientId());
-        query.put("post_logout_redirect_uri", back.toString());
-        idToken.ifPresent(token -> query.put("id_token_hint", token));
+        ClientID client = new ClientID(settings.clientId());
         try {
-            return asking(() -> endpoints.find("end_session_endpoint")).map(endpoint -> with(endpoint, query));
+            return asking(() -> Provider.endpoint(provider.document(), "end_session_endpoint"))
+                    .map(page -> new LogoutRequest(page, hint.orElse(null), null, client, back, null, null).toURI());
         } catch (TokenException e) {
             LOG.warn("could not sign the user out at the provider: {}", e.getMessage());
             return Optional.empty();
@@ -326,13 +329,15 @@ public final class OidcClient {
     }
 
     /** The token was verified at the sign-in, and may have expired since. */
-    private boolean isOwn(String idToken) {
+    private Optional<JWT> own(String idToken) {
         try {
-            JWTClaimsSet claims = SignedJWT.parse(idToken).getJWTClaimsSet();
-            return settings.tokens().issuer().toString().equals(claims.getIssuer())
+            JWT token = SignedJWT.parse(idToken);
+            JWTClaimsSet claims = token.getJWTClaimsSet();
+            boolean isOwn = settings.tokens().issuer().toString().equals(claims.getIssuer())
                     && claims.getAudience().contains(settings.clientId());
-        } catch (ParseException e) {
-            return false;
+            return isOwn ? Optional.of(token) : Optional.empty();
+        } catch (java.text.ParseException e) {
+            return Optional.empty();
         }
     }
 
@@ -352,10 +357,10 @@ public final class OidcClient {
     }
 
     /** The text comes from outside and goes to the log. */
-    static String error(Map<String, ?> answer) {
-        String text = Stream.of("error", "error_description")
-                .filter(answer::containsKey)
-                .map(name -> String.valueOf(answer.get(name)).replaceAll("[^ -~]", " "))
+    static String describe(@Nullable String error, @Nullable String description) {
+        String text = Stream.of(error, description)
+                .filter(Objects::nonNull)
+                .map(part -> part.replaceAll("[^ -~]", " "))
                 .collect(Collectors.joining(": "));
         return text.isEmpty() ? "no reason given" : text.substring(0, Math.min(text.length(), MAX_QUOTED));
     }
@@ -366,11 +371,5 @@ public final class OidcClient {
 
     private static boolean isSame(String secret, String other) {
         return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static String random() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        RANDOM.nextBytes(bytes);
-        return Base64URL.encode(bytes).toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.node.oidc;
 
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.oauth2.sdk.ParseException;
 import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.net.ProxySelector;
@@ -26,7 +27,7 @@ public final class OidcTokens implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final OidcSettings settings;
-    private final KeySource source;
+    private final Provider source;
     private final Clock clock;
     private final AtomicBoolean isUnderWay = new AtomicBoolean();
     private final ScheduledExecutorService thread = DaemonThreads.timer("oidc-keys");
@@ -35,7 +36,7 @@ public final class OidcTokens implements AutoCloseable {
     private volatile boolean isReached;
     private volatile long fetchedNanos;
 
-    private OidcTokens(OidcSettings settings, KeySource source, Clock clock) {
+    private OidcTokens(OidcSettings settings, Provider source, Clock clock) {
         this.settings = settings;
         this.source = source;
         this.clock = clock;
@@ -48,8 +49,8 @@ public final class OidcTokens implements AutoCloseable {
      * @throws IOException if the issuer's CA file cannot be read, or its address is not safe
      */
     public static OidcTokens start(OidcSettings settings, Clock clock, ProxySelector proxy) throws IOException {
-        KeySource.requireSafe(settings.issuer());
-        OidcTokens tokens = new OidcTokens(settings, new KeySource(settings, KeySource.TIME, proxy), clock);
+        Provider.requireSafe(settings.issuer());
+        OidcTokens tokens = new OidcTokens(settings, new Provider(settings, Provider.TIME, proxy), clock);
         tokens.isUnderWay.set(true);
         // Exceptions of the task are logged there.
         var unused = tokens.thread.scheduleWithFixedDelay(tokens::fetch, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
@@ -97,13 +98,13 @@ public final class OidcTokens implements AutoCloseable {
 
     private void fetch() {
         try {
-            JWKSet keys = source.fetch();
+            JWKSet keys = source.fetchKeys();
             check = new TokenCheck(settings, keys);
             if (!isReached) {
                 LOG.info("accepting tokens from {} ({} keys)", settings.issuer(), keys.size());
             }
             isReached = true;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | ParseException | RuntimeException e) {
             isReached = false;
             LOG.warn("cannot fetch the keys of {}: {}; keeping the known keys", settings.issuer(), e.toString());
         } catch (InterruptedException e) {

@@ -2,11 +2,11 @@ package io.usher.node.oidc;
 
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.util.JSONObjectUtils;
-import java.text.ParseException;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import net.minidev.json.JSONObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,24 +21,21 @@ final class PublishedKeys {
     private PublishedKeys() {}
 
     /** @throws ParseException if it is not a key set, or none of its keys can be used */
-    static JWKSet parse(String text) throws ParseException {
-        Map<String, Object>[] published = JSONObjectUtils.getJSONObjectArray(JSONObjectUtils.parse(text), "keys");
-        if (published == null) {
-            throw new ParseException("expected a key set with the member 'keys'", 0);
-        }
+    static JWKSet parse(JSONObject set) throws ParseException {
+        List<Object> published = JSONObjectUtils.getList(set, "keys");
         List<JWK> keys = new ArrayList<>();
         String problem = "";
-        for (Map<String, Object> key : published) {
+        for (Object key : published) {
             try {
-                keys.add(JWK.parse(key));
-            } catch (ParseException | RuntimeException e) {
+                keys.add(JWK.parse((JSONObject) key));
+            } catch (java.text.ParseException | RuntimeException e) {
                 // For some values the library throws an exception that it does not declare.
                 problem = String.valueOf(e.getMessage());
                 LOG.debug("skipping a key of the issuer: {}", problem);
             }
         }
-        if (keys.isEmpty() && published.length > 0) {
-            throw new ParseException("none of its " + published.length + " keys can be used: " + problem, 0);
+        if (keys.isEmpty() && !published.isEmpty()) {
+            throw new ParseException("none of its " + published.size() + " keys can be used: " + problem);
         }
         return new JWKSet(keys).toPublicJWKSet();
     }

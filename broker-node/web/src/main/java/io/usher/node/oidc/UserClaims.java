@@ -1,18 +1,17 @@
 package io.usher.node.oidc;
 
 import com.google.common.util.concurrent.RateLimiter;
-import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.text.ParseException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.minidev.json.JSONObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,19 +26,22 @@ final class UserClaims {
             "; have the provider put name and groups into the ID token, and set sign-in.oidc.userinfo to false";
 
     private final OidcClientSettings settings;
-    private final KeySource provider;
+    private final Provider provider;
     private final RateLimiter warnings = RateLimiter.create(1.0 / 60);
 
-    UserClaims(OidcClientSettings settings, KeySource provider) {
+    UserClaims(OidcClientSettings settings, Provider provider) {
         this.settings = settings;
         this.provider = provider;
     }
 
     /** @param tokens the response of the token endpoint */
-    JWTClaimsSet completed(JWTClaimsSet idToken, Map<String, Object> tokens, Optional<URI> userInfo)
+    JWTClaimsSet completed(JWTClaimsSet idToken, JSONObject tokens)
             throws IOException, InterruptedException, ParseException, TokenException {
         boolean isComplete = nameClaims().allMatch(name -> idToken.getClaim(name) != null) && hasGroups(idToken);
-        JWTClaimsSet claims = isComplete || userInfo.isEmpty() ? idToken : merged(idToken, tokens, userInfo.get());
+        Optional<URI> userInfo = isComplete || !settings.usesUserInfo()
+                ? Optional.empty()
+                : Provider.endpoint(provider.document(), "userinfo_endpoint");
+        JWTClaimsSet claims = userInfo.isEmpty() ? idToken : merged(idToken, tokens, userInfo.get());
         // Most providers omit the claim for a user without groups, so this alone is no reason to refuse.
         if (!hasGroups(claims) && warnings.tryAcquire()) {
             LOG.warn(
@@ -85,14 +87,13 @@ final class UserClaims {
         return GroupsClaim.find(claims, settings.tokens().groupsClaim()) != null;
     }
 
-    private JWTClaimsSet merged(JWTClaimsSet idToken, Map<String, Object> tokens, URI endpoint)
-            throws IOException, InterruptedException, ParseException, TokenException {
+    private JWTClaimsSet merged(JWTClaimsSet idToken, JSONObject tokens, URI endpoint)
+            throws IOException, InterruptedException, TokenException {
         if (!(tokens.get("access_token") instanceof String token) || !token.matches("[!-~]+")) {
             throw new TokenException("the provider sent no access token for its UserInfo endpoint", false);
         }
-        KeySource.Answer answer = provider.send(HttpRequest.newBuilder(endpoint)
-                .header("Authorization", "Bearer " + token)
-                .build());
+        Provider.Answer answer =
+                provider.send(new UserInfoRequest(endpoint, new BearerAccessToken(token)).toHTTPRequest());
         if (answer.status() == 401 || answer.status() == 403) {
             throw new TokenException(
                     "the ID token lacks the claim " + nameClaims().collect(Collectors.joining(", ")) + " or "
@@ -100,14 +101,15 @@ final class UserClaims {
                             + answer.status() + WITHOUT_USER_INFO,
                     false);
         }
-        if (!answer.successful().stripLeading().startsWith("{")) {
+        try {
+            JSONObject all = answer.json();
+            if (!idToken.getSubject().equals(all.get("sub"))) {
+                throw new TokenException("the UserInfo subject does not match the ID token", false);
+            }
+            all.putAll(idToken.toJSONObject());
+            return JWTClaimsSet.parse(all);
+        } catch (ParseException | java.text.ParseException e) {
             throw new TokenException("the UserInfo endpoint returned no plain JSON" + WITHOUT_USER_INFO, false);
         }
-        Map<String, Object> all = new LinkedHashMap<>(JSONObjectUtils.parse(answer.body()));
-        if (!idToken.getSubject().equals(all.get("sub"))) {
-            throw new TokenException("the UserInfo subject does not match the ID token", false);
-        }
-        all.putAll(idToken.toJSONObject());
-        return JWTClaimsSet.parse(all);
     }
 }

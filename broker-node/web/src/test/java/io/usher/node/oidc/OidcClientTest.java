@@ -229,6 +229,30 @@ class OidcClientTest {
     }
 
     @Test
+    void needsNoAccessToken() throws Exception {
+        provider.issueNoAccessTokens();
+
+        assertThat(gateway.refresh(signIn().refreshToken())).isPresent();
+    }
+
+    @Test
+    void signsOutWithoutAnIdToken() {
+        assertThat(TestProvider.fields(
+                        gateway.signOut(Optional.empty(), BACK).orElseThrow().getRawQuery()))
+                .isEqualTo(Map.of("client_id", CLIENT, "post_logout_redirect_uri", BACK.toString()));
+    }
+
+    @Test
+    void anEmptyCodeIsRefused() throws Exception {
+        Start start = gateway.begin(BACK);
+        Map<String, String> answer = logIn(start);
+        answer.put("code", "");
+
+        assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer))
+                .hasMessage("the provider refused the sign-in: no reason given");
+    }
+
+    @Test
     void warnsOfAProviderThatIssuesNoRefreshToken() throws Exception {
         signIn();
         assertThat(gateway.weaknesses()).isEmpty();

@@ -75,6 +75,7 @@ public final class TestProvider implements AutoCloseable {
     private volatile boolean signsWithSecret;
     private volatile int refusalStatus = 400;
     private volatile boolean issuesRefreshTokens = true;
+    private volatile boolean issuesAccessTokens = true;
 
     private record Account(String name, String password, List<String> groups) {
         JWTClaimsSet.Builder claims() {
@@ -188,6 +189,11 @@ public final class TestProvider implements AutoCloseable {
         issuesRefreshTokens = false;
     }
 
+    /** As Azure AD B2C does unless a scope names an API. */
+    void issueNoAccessTokens() {
+        issuesAccessTokens = false;
+    }
+
     void signWithSecret() {
         signsWithSecret = true;
     }
@@ -284,7 +290,7 @@ public final class TestProvider implements AutoCloseable {
                 Map.of(
                         "token_type",
                         "Bearer",
-                        "access_token",
+                        issuesAccessTokens ? "access_token" : "unused",
                         access,
                         issuesRefreshTokens ? "refresh_token" : "ignored",
                         refresh,

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Issuers that do not do as they should. */
-class KeySourceTest {
+class ProviderTest {
 
     @Test
     void givesUpOnAnIssuerThatStopsInTheMiddleOfAnAnswer() throws Exception {
@@ -24,7 +24,7 @@ class KeySourceTest {
             OidcSettings settings = new OidcSettings(uri, "usher", Optional.empty(), "sub", "groups");
             CompletableFuture<Socket> connection = CompletableFuture.supplyAsync(() -> beginToAnswer(issuer));
 
-            assertThatThrownBy(() -> new KeySource(settings, Duration.ofSeconds(1), OutboundProxy.DIRECT).fetch())
+            assertThatThrownBy(() -> new Provider(settings, Duration.ofSeconds(1), OutboundProxy.DIRECT).fetchKeys())
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("did not respond within 1000 ms");
 
