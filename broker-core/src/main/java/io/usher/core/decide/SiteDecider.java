@@ -14,6 +14,7 @@ import io.usher.core.command.UpdateSite;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.upgrade.StrictUpgrade;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.SiteChanged;
 import io.usher.core.model.LogPosition;
@@ -21,6 +22,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.SharedAddress;
+import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInMethod;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Rules of the site itself. */
 final class SiteDecider {
@@ -133,9 +136,25 @@ final class SiteDecider {
         if (present.equals(command.level())) {
             return Ruling.answer(answer(site.get()));
         }
-        return present.covers(command.level())
-                ? Ruling.refuse(RefusalReason.FEATURE_LEVEL_LOWERED, "level", present, "asked", command.level())
-                : changed(raised(site.get(), command.level()));
+        if (present.covers(command.level())) {
+            return Ruling.refuse(RefusalReason.FEATURE_LEVEL_LOWERED, "level", present, "asked", command.level());
+        }
+        Site raised = raised(site.get(), command.level());
+        return command.level().covers(FeatureLevel.ALWAYS_STRICT) && !present.covers(FeatureLevel.ALWAYS_STRICT)
+                ? makeStrict(new StrictUpgrade(view, site.get()), raised)
+                : changed(raised);
+    }
+
+    private Ruling makeStrict(StrictUpgrade upgrade, Site raised) {
+        Optional<IdentityPattern> last = upgrade.lastAdministrator();
+        if (last.isPresent()) {
+            return Ruling.refuse(RefusalReason.LAST_ADMINISTRATOR, "identity", last.get());
+        }
+        Site site = upgrade.adapt(raised, context.position());
+        return new Ruling(
+                answer(site),
+                Stream.concat(Stream.of(new SiteChanged(site)), upgrade.extendedLogins(context.now()))
+                        .toList());
     }
 
     private Site raised(Site site, FeatureLevel level) {

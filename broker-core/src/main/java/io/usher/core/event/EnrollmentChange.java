@@ -9,5 +9,7 @@ public enum EnrollmentChange {
     /** An administrator gave the host another pool. */
     MOVED,
     /** The host was removed. */
-    HOST_REMOVED
+    HOST_REMOVED,
+    /** An upgrade gave an end to a login that had none. */
+    EXTENDED
 }

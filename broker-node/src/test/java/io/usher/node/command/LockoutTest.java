@@ -29,7 +29,7 @@ class LockoutTest {
     void start() throws IOException {
         broker = new SampleBroker();
         succeeds("site upgrade --yes");
-        succeeds("security update --prevent-lockouts");
+
         succeeds(apply("{admin: ['cn:alice'], agent: ['ou:agents'], portal: ['ou:portals']}") + " --allow-lockout");
     }
 
@@ -45,13 +45,6 @@ class LockoutTest {
         assertThat(succeeds("role revoke portal ou:portals --yes --allow-lockout")
                         .err())
                 .contains(NO_PORTAL);
-    }
-
-    @Test
-    void anUpgradedSiteOnlyWarnsAScript() {
-        succeeds("security update --no-prevent-lockouts");
-        assertThat(succeeds("role revoke portal ou:portals --dry-run").err()).contains(NO_PORTAL);
-        assertThat(succeeds("role revoke portal ou:portals --yes").err()).contains(NO_PORTAL);
     }
 
     @Test

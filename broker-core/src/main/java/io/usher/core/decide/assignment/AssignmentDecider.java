@@ -72,11 +72,8 @@ public final class AssignmentDecider {
         return Access.of(
                 view,
                 resource,
-                FilterFacts.of(
-                        view.names(),
-                        view.groupMatch(),
-                        new FilterFacts.Requester(command.user(), command.groups(), command.client()),
-                        context.now()));
+                view.factsOf(
+                        new FilterFacts.Requester(command.user(), command.groups(), command.client()), context.now()));
     }
 
     private Decision explained(AssignSession command, Refusal refusal, List<Event> events) {

@@ -27,7 +27,7 @@ public record Criterion(CriterionKind kind, boolean negated, List<String> object
     }
 
     /** Whether a matching object can only take access away, in a rule with this effect. */
-    private boolean restricts(FilterEffect effect) {
+    public boolean restricts(FilterEffect effect) {
         return negated != (effect == FilterEffect.DENY);
     }
 
@@ -39,7 +39,7 @@ public record Criterion(CriterionKind kind, boolean negated, List<String> object
     private boolean isAs(String object, FilterFacts facts, FilterEffect effect) {
         return switch (kind) {
             case USER -> facts.user().equals(facts.names().user(object));
-            case GROUP -> facts.isMember(object, restricts(effect));
+            case GROUP -> facts.groups().contains(object, restricts(effect));
             case CLIENT_NAME -> isAs(object, facts.client().name());
             case CLIENT_OS -> isAs(object, facts.client().operatingSystem());
             case CLIENT_ADDRESS ->

@@ -55,6 +55,11 @@ public record Enrollment(
         return RevokedHolder.of(purpose, name, until);
     }
 
+    /** The login as if it had begun at a later time. */
+    public Enrollment restarted(LogTime now) {
+        return new Enrollment(purpose, name, keySha256, pool, now, issued, removed);
+    }
+
     /** The enrollment of a host in a pool. */
     public Enrollment in(PoolId newPool, boolean isRemoved) {
         return new Enrollment(purpose, name, keySha256, Optional.of(newPool), enrolled, issued, isRemoved);

@@ -102,6 +102,11 @@ public record SecuritySettings(
         return url;
     }
 
+    /** Whether a sign-in of this method can have roles. Root on any host can create any account and group there. */
+    public boolean allowsRoles(SignInMethod method) {
+        return method != SignInMethod.HOST_ACCOUNT || !strict || hostAccountRoles;
+    }
+
     /** The same settings, with or without the strict rules. */
     public SecuritySettings withStrict(boolean isStrict) {
         return new SecuritySettings(
@@ -134,6 +139,23 @@ public record SecuritySettings(
                 true,
                 true,
                 true);
+    }
+
+    /** The same settings, with roles for host accounts. */
+    public SecuritySettings withHostAccountRoles() {
+        return new SecuritySettings(
+                strict,
+                true,
+                signInLifetime,
+                signInIdleTimeout,
+                accessRecordRetentionDays,
+                portalUrl,
+                secondFactor,
+                verifyAgentlessHosts,
+                groupsFollowDomains,
+                restrictAuditors,
+                preventLockouts,
+                closeTunnels);
     }
 
     /** The same settings with another policy for second factors. */

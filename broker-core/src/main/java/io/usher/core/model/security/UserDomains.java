@@ -47,7 +47,7 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
      *
      * @param name in the spelling of {@link NameForm}
      */
-    private static String domainOf(String name) {
+    static String domainOf(String name) {
         int at = atOf(name);
         int slash = slashOf(name);
         if (at >= 0) {
@@ -78,13 +78,17 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
         if (!domainsKept) {
             return user;
         }
-        String given = domainOf(name);
-        String domain = domainAliases.stream()
-                .filter(alias -> alias.alias().equals(given))
+        String domain = canonical(domainOf(name));
+        return domain.isEmpty() ? user : user + '@' + domain;
+    }
+
+    /** The domain that a name is an alias of, or else that name. */
+    String canonical(String domain) {
+        return domainAliases.stream()
+                .filter(alias -> alias.alias().equals(domain))
                 .findFirst()
                 .map(DomainAlias::domain)
-                .orElse(given);
-        return domain.isEmpty() ? user : user + '@' + domain;
+                .orElse(domain);
     }
 
     /** The index at which the domain begins in {@code vera@corp.example}, even with a second '@'; negative for none. */

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On a strict site, keeps a client from logging on as another user than its ticket's. The logon is inside TLS, so the
- * check comes after it: a client that has reached the desktop of another user is disconnected, and a new desktop whose
- * owner had no ticket is ended. An existing desktop stays, since it may hold unsaved work. Used by the loop alone.
+ * Keeps a client from logging on as another user than its ticket's. The logon is inside TLS, so the check comes after
+ * it: a client that has reached the desktop of another user is disconnected, and a new desktop whose owner had no
+ * ticket is ended. An existing desktop stays, since it may hold unsaved work. Used by the loop alone.
  */
 final class OwnerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(OwnerCheck.class);
@@ -39,8 +39,12 @@ final class OwnerCheck {
     private final Map<String, Duration> uninvited = new HashMap<>();
 
     private List<ObservedSession> desktops = List.of();
-    /** As the latest answer said, so that it also holds for users who are admitted while no broker answers. */
-    private boolean isStrict;
+    /**
+     * As the latest answer said, so that it also holds for users who are admitted while no broker answers. Only a
+     * broker of 1.0.0 may ask for no check. It then sends no owner prefix, without which shortened names would be
+     * refused.
+     */
+    private boolean isRequired = true;
 
     /** What the check needs of the rest of the agent. No method blocks. */
     interface Host {
@@ -82,7 +86,7 @@ final class OwnerCheck {
 
     /** Takes the brokers' answer to a ticket, and returns whether its client has yet to prove to be the user. */
     boolean admitted(Ticket ticket, RedeemResult result, Duration now) {
-        isStrict = result.getCheckOwner();
+        isRequired = result.getCheckOwner();
         Visit visit = visit(ticket, now);
         if (visit.answer.isPresent()) {
             // The client of an .rdp file is back, and may log on as anybody again.
@@ -222,7 +226,7 @@ final class OwnerCheck {
 
     private boolean isOpen(Visit visit) {
         return !visit.isConfirmed
-                && visit.answer.map(RedeemResult::getCheckOwner).orElse(isStrict);
+                && visit.answer.map(RedeemResult::getCheckOwner).orElse(isRequired);
     }
 
     private boolean isFor(Visit visit, ObservedSession desktop) {

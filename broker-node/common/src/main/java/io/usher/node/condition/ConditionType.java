@@ -42,14 +42,13 @@ public enum ConditionType {
     NOTIFICATIONS_FAILING(Severity.WARNING, "The mail server, webhook or script does not accept notifications"),
     ACCESS_RECORD(Severity.WARNING, "A broker cannot write its access record"),
     CLOCK(Severity.WARNING, "Clocks differ"),
+    ACCESS_CHANGED(Severity.WARNING, "An upgrade changes someone's access, and an administrator should review that"),
     OTHER(Severity.WARNING, "A broker of another release reports a warning"),
     SECURITY_SETTINGS(Severity.ADVICE, "The site is less protected than a new one"),
     REDUNDANCY(
             Severity.ADVICE,
             "The number of brokers, the portals' addresses or the copies of backups do not protect against a failure"),
     BACKUPS_NOT_SCHEDULED(Severity.ADVICE, "The site has no backup schedule"),
-    NOTIFICATIONS_OFF(
-            Severity.ADVICE, "The site has a notification target, but has not chosen whether to send conditions"),
     BROKER_DISABLED(Severity.ADVICE, "A broker is disabled");
 
     private final Severity severity;

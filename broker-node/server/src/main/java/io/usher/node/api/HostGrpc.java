@@ -174,9 +174,8 @@ public final class HostGrpc extends HostServiceGrpc.HostServiceImplBase {
     }
 
     private static AgentlessHost agentless(io.usher.core.model.host.Host host, BrokerView view) {
-        AgentlessHost.Builder builder = AgentlessHost.newBuilder()
-                .setHost(HostMapping.toProto(host))
-                .setVerifyIdentity(view.securitySettings().verifyAgentlessHosts());
+        AgentlessHost.Builder builder =
+                AgentlessHost.newBuilder().setHost(HostMapping.toProto(host)).setVerifyIdentity(true);
         view.sessionsOn(host.id())
                 .forEach(session -> session.status()
                         .hostKey()

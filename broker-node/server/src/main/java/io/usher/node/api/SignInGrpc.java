@@ -182,14 +182,12 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                                     .contains(METHODS.toProto(signIn.claims().method()));
                     return new SignInUse(calls)
                             .record(signIn, !request.getBackground(), canCheck)
-                            .thenCombine(
-                                    call.read(Freshness.STALE, BrokerView::securitySettings),
-                                    (credential, settings) -> GetSignInResponse.newBuilder()
-                                            .setCloseTunnels(settings.value().closeTunnels())
-                                            .setHeader(call.header(found))
-                                            .setSignIn(toProto(signIn, isPortal))
-                                            .setCredential(credential)
-                                            .build());
+                            .thenApply(credential -> GetSignInResponse.newBuilder()
+                                    .setCloseTunnels(true)
+                                    .setHeader(call.header(found))
+                                    .setSignIn(toProto(signIn, isPortal))
+                                    .setCredential(credential)
+                                    .build());
                 }));
     }
 

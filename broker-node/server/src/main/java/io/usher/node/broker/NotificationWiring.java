@@ -24,7 +24,6 @@ import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.siteconfig.section.MailSection;
-import io.usher.node.siteconfig.section.NotificationsSection;
 import java.net.ProxySelector;
 import java.time.Clock;
 import java.time.Duration;
@@ -139,26 +138,19 @@ final class NotificationWiring {
             lastTargets = settings.targets();
             health.reset();
         }
-        alerts.update(conditions, settings.sendsConditions() && replication.leading(), Instant.now());
+        alerts.update(conditions, settings.hasTarget() && replication.leading(), Instant.now());
         signInServers.update(settings.signInChanges(), settings.hasTarget(), replication.leading(), Instant.now());
     }
 
-    private record Settings(
-            List<ConfigEntry> targets,
-            boolean hasTarget,
-            boolean sendsConditions,
-            SignInServerAlert.Changes signInChanges) {}
+    private record Settings(List<ConfigEntry> targets, boolean hasTarget, SignInServerAlert.Changes signInChanges) {}
 
     private Settings settings(BrokerView view) {
         List<ConfigEntry> entries = targets.stream()
                 .flatMap(target -> target.section().keys().stream())
                 .flatMap(key -> view.config().find(key.name()).stream())
                 .toList();
-        boolean isOn = ConfigStore.withoutSecrets(view, new NotificationsSection())
-                .find(NotificationsSection.CONDITIONS)
-                .orElse(false);
         boolean hasTarget = own.isPresent() || !entries.isEmpty();
-        return new Settings(entries, hasTarget, isOn && hasTarget, signInServers.changes(view));
+        return new Settings(entries, hasTarget, signInServers.changes(view));
     }
 
     private static void log(String task, @Nullable Throwable failure) {

@@ -25,8 +25,6 @@ import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostTrust.Proof;
 import io.usher.proto.v1.ReportHostIdentityRequest;
 import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
-import io.usher.proto.v1.SecuritySettings;
-import io.usher.proto.v1.UpdateSecuritySettingsRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +50,6 @@ class HostIdentityTest {
                         .setHost(io.usher.proto.v1.Host.newBuilder()
                                 .setPool("pools/office")
                                 .setAgentlessAddress("win1.example:3389"))
-                        .build());
-        assertThat(warnings()).contains("'usher security update --verify-agentless-hosts'");
-        api.site()
-                .updateSecuritySettings(UpdateSecuritySettingsRequest.newBuilder()
-                        .setSecuritySettings(SecuritySettings.newBuilder().setVerifyAgentlessHosts(true))
                         .build());
     }
 

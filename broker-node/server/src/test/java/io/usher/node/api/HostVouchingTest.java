@@ -35,11 +35,6 @@ class HostVouchingTest extends SignedInSite {
 
         assertThat(check("vera@corp.example").getHost()).isEqualTo("hosts/lab-1");
         assertThat(check("mallory")).isEqualTo(CheckPasswordResponse.getDefaultInstance());
-
-        setStrict(false);
-        assertThat(check("mallory").getAccount())
-                .as("a name that PAM has mapped")
-                .isEqualTo("Vera");
     }
 
     @Test
@@ -54,10 +49,6 @@ class HostVouchingTest extends SignedInSite {
         assertThat(refusalOf(request.setSignInTokenSha256(ended))).isEqualTo("SIGN_IN_NOT_FOUND");
         assertThat(refusalOf(request.setSignInTokenSha256("short"))).isEqualTo("INVALID_FIELD");
         assertThat(agents.questions).isEmpty();
-
-        setStrict(false);
-        logons.prepareLogon(request.clearSignInTokenSha256().build());
-        assertThat(agents.questions).hasSize(1);
     }
 
     @Test
@@ -145,13 +136,10 @@ class HostVouchingTest extends SignedInSite {
 
         agents.answers.put("office-1", outcome(Outcome.OUTCOME_UNKNOWN_ACCOUNT));
         assertThat(groups(signIn, "ledger")).isEmpty();
-
-        setStrict(false);
-        assertThat(groups(signIn, "ledger")).containsExactly("finance");
     }
 
     @Test
-    void withASecondFactorRequiredALogonNeedsACompleteSignInOnAnySite() {
+    void withASecondFactorRequiredALogonNeedsACompleteSignIn() {
         PrepareLogonRequest.Builder request = logon("vera", "lab").setSignInTokenSha256(signIn("vera", "lab-1"));
         SecondFactorPolicy required = new SecondFactorPolicy(true, Optional.empty(), List.of(), List.of());
 

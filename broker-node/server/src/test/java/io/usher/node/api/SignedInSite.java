@@ -10,7 +10,6 @@ import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterHost;
-import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
@@ -22,7 +21,6 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.RoleTable;
-import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
@@ -77,7 +75,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A strict site with the pools lab and office, whose agents the test plays. */
+/** A site with the pools lab and office, whose agents the test plays. */
 abstract class SignedInSite {
 
     static final String PASSWORD = "typed";
@@ -111,8 +109,8 @@ abstract class SignedInSite {
     @BeforeEach
     void foundSite() {
         broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
-        setStrict(true);
+        broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+
         for (String pool : List.of("lab", "office")) {
             broker.apply(new CreatePool(new PoolId(pool), "", PoolSettings.DEFAULTS));
             addHost(pool + "-1", pool);
@@ -132,10 +130,6 @@ abstract class SignedInSite {
                         .setResource("resources/" + resource)
                         .build())
                 .getGroupsList();
-    }
-
-    void setStrict(boolean isStrict) {
-        broker.apply(new UpdateSecuritySettings(Optional.empty(), SecuritySettings.DEFAULTS.withStrict(isStrict)));
     }
 
     void addHost(String host, String pool) {

@@ -9,9 +9,6 @@ import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
-import io.usher.node.api.security.SecurityWarnings;
-import io.usher.node.replication.Deadline;
-import io.usher.node.replication.Freshness;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -21,14 +18,11 @@ import io.usher.proto.v1.ListSignInsRequest;
 import io.usher.proto.v1.ListUsersRequest;
 import io.usher.proto.v1.ResetSecondFactorsRequest;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
-import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SignOutUserRequest;
-import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UnlockSignInRequest;
-import io.usher.proto.v1.UpdateSecuritySettingsRequest;
 import io.usher.proto.v1.UserServiceGrpc;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What operators and auditors may do depends on whom it is about, and on the site's settings. */
+/** What operators and auditors may do depends on whom it is about. */
 class StaffRolesTest {
     private final ApiFixture api = new ApiFixture().furnish();
 
@@ -47,7 +41,7 @@ class StaffRolesTest {
     void upgrade() {
         // The API compares the end of a sign-in with the wall clock.
         api.broker.elapse(Duration.ofMillis(System.currentTimeMillis()));
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION));
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
     }
 
     @AfterEach
@@ -64,7 +58,7 @@ class StaffRolesTest {
         "group:it, ADMIN"
     })
     void onlyAnAdministratorActsOnAStaffAccount(String identity, Role role) {
-        useRulesOfNewSites(true);
+
         api.broker.apply(new GrantRole(new IdentityPattern(identity), role));
         signIn();
 
@@ -77,22 +71,7 @@ class StaffRolesTest {
     }
 
     @Test
-    void anUpgradedSiteGrantsNoNewRolesAndIsToldWhatToSwitchOn() {
-        useRulesOfNewSites(false);
-        api.broker.apply(new GrantRole(new IdentityPattern("ou:portals"), Role.PORTAL));
-        api.broker.apply(new GrantRole(new IdentityPattern("group:it"), Role.AUDITOR));
-        signIn();
-        actAs(Role.OPERATOR);
-
-        assertThat(warnings()).contains("--groups-follow-domains", "--restrict-auditors", "--close-tunnels");
-        actionsOn("vera").get(0).run();
-
-        useRulesOfNewSites(true);
-        assertThat(warnings()).doesNotContain("--groups-follow-domains", "--restrict-auditors", "--close-tunnels");
-    }
-
-    @Test
-    void aRestrictedAuditorNeedsTheRoleReporterToSeeWhoWorkedWhen() {
+    void anAuditorNeedsTheRoleReporterToSeeWhoWorkedWhen() {
         String session = api.sessions()
                 .assignSession(AssignSessionRequest.newBuilder()
                         .setUser("vera")
@@ -109,10 +88,6 @@ class StaffRolesTest {
                         .explainDecision(ExplainDecisionRequest.newBuilder()
                                 .setName(session)
                                 .build()));
-        actAs(Role.AUDITOR);
-        reads.forEach(Runnable::run);
-
-        useRulesOfNewSites(true);
 
         actAs(Role.AUDITOR);
         assertDenied(reads);
@@ -153,27 +128,6 @@ class StaffRolesTest {
                                 .addGroups("it@corp.example")
                                 .setMethod(SignIn.Method.METHOD_DIRECTORY))
                         .build());
-    }
-
-    private void useRulesOfNewSites(boolean isOn) {
-        actAs(Role.ADMIN);
-        SiteServiceGrpc.newBlockingStub(api.channel)
-                .updateSecuritySettings(UpdateSecuritySettingsRequest.newBuilder()
-                        .setSecuritySettings(SecuritySettings.newBuilder()
-                                .setStrict(true)
-                                .setGroupsFollowDomains(isOn)
-                                .setCloseTunnels(isOn)
-                                .setRestrictAuditors(isOn))
-                        .build());
-    }
-
-    private String warnings() {
-        return api.broker
-                .read(Freshness.STALE, Deadline.after(Duration.ofMinutes(1)), SecurityWarnings::of)
-                .toCompletableFuture()
-                .join()
-                .value()
-                .toString();
     }
 
     private void actAs(Role... roles) {

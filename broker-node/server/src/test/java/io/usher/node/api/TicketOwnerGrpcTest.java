@@ -17,7 +17,6 @@ import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.UpdateResourceRequest;
 import io.usher.proto.v1.UpdateSecuritySettingsRequest;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,11 +31,6 @@ class TicketOwnerGrpcTest {
         api.close();
     }
 
-    @Test
-    void asksForNoCheckUnlessTheSiteIsStrict() {
-        assertThat(redeem("alexandra").getCheckOwner()).isFalse();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "guest, KIND_USER, bob, ''",
@@ -49,7 +43,7 @@ class TicketOwnerGrpcTest {
         "alexandra, KIND_GROUP, guests, ''"
     })
     void acceptsATruncatedNameOnlyWhereItEvadesNoRule(String user, Criterion.Kind kind, String denied, String prefix) {
-        makeStrict(SecuritySettings.newBuilder());
+        use(SecuritySettings.newBuilder());
         deny(Criterion.newBuilder().setKind(kind).addObjects(denied));
 
         RedeemResult result = redeem(user);
@@ -61,16 +55,16 @@ class TicketOwnerGrpcTest {
     @ParameterizedTest
     @CsvSource({"192.0.2.0/24, alexandra", "198.51.100.0/24, ''"})
     void acceptsATruncatedNameOnlyWhereNoSecondFactorIsNeeded(String exempt, String prefix) {
-        makeStrict(SecuritySettings.newBuilder().setSecondFactorRequired(true).addSecondFactorExemptNetworks(exempt));
+        use(SecuritySettings.newBuilder().setSecondFactorRequired(true).addSecondFactorExemptNetworks(exempt));
 
         assertThat(redeem("alexandra").getOwnerPrefix()).isEqualTo(prefix);
     }
 
-    private void makeStrict(SecuritySettings.Builder settings) {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.LAUNCHES));
+    private void use(SecuritySettings.Builder settings) {
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         api.site()
                 .updateSecuritySettings(UpdateSecuritySettingsRequest.newBuilder()
-                        .setSecuritySettings(settings.setStrict(true))
+                        .setSecuritySettings(settings)
                         .build());
     }
 

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RaiseFeatureLevel;
+import io.usher.core.command.SetSharedAddress;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.GatewayId;
-import io.usher.node.api.gateway.SharedAddressStatus;
-import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.GetPortalIdentityRequest;
 import io.usher.proto.v1.GetPortalIdentityResponse;
@@ -21,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A site changes from multicast to unicast only as a whole, and only when an administrator says so. */
+/** A site changes from multicast to unicast only as a whole. */
 class UnicastVrrpTest {
     private static final String ADDRESS = "10.0.0.100";
     private final ApiFixture api = new ApiFixture().furnish();
@@ -34,26 +33,18 @@ class UnicastVrrpTest {
     }
 
     @Test
-    void anUpgradeChangesNothingUntilAllGatewaysCanAndTheAdministratorAsks() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SHARED_ADDRESS));
+    void anUpgradedSiteSwitchesAllItsGatewaysAtOnce() {
         register("g1", "10.0.0.1");
-        register("g2");
-        set(ADDRESS, false);
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
-        register("g1", "10.0.0.1");
-        assertThat(Errors.of(() -> set(ADDRESS, true)).toString()).contains("upgrade of these gateways: g2");
-        assertThat(conditions()).doesNotContain("--unicast");
-
         register("g2", "192.168.0.2", "10.0.0.2");
-        set(ADDRESS, false);
-        assertThat(identity(true).getSharedAddress().getUnicast()).isFalse();
-        assertThat(conditions()).contains("set-address --virtual-ip 10.0.0.100 --unicast");
-
-        set(ADDRESS, true);
+        api.broker.apply(new SetSharedAddress(ADDRESS, 7, false));
+        assertThat(identity().getSharedAddress().getUnicast()).isFalse();
         api.broker.apply(new MarkGatewayDown(new GatewayId("g2")));
-        assertThat(identity(true).getVrrpPeersList()).containsExactly("10.0.0.1", "10.0.0.2");
-        assertThat(identity(false).getSharedAddress().hasVirtualIp()).isFalse();
-        assertThat(conditions()).doesNotContain("--unicast");
+
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+
+        assertThat(identity().getSharedAddress().getUnicast()).isTrue();
+        assertThat(identity().getSharedAddress().getRouterId()).isEqualTo(7);
+        assertThat(identity().getVrrpPeersList()).containsExactly("10.0.0.1", "10.0.0.2");
     }
 
     @Test
@@ -61,9 +52,9 @@ class UnicastVrrpTest {
         api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         register("g1", "10.0.0.1");
 
-        set(ADDRESS, false);
+        set(ADDRESS);
 
-        assertThat(identity(true).getSharedAddress().getUnicast()).isTrue();
+        assertThat(identity().getSharedAddress().getUnicast()).isTrue();
     }
 
     private void register(String name, String... addresses) {
@@ -78,27 +69,13 @@ class UnicastVrrpTest {
         GatewayServiceGrpc.newBlockingStub(api.channel).registerGateway(request.build());
     }
 
-    private SetSharedAddressResponse set(String address, boolean isUnicast) {
+    private SetSharedAddressResponse set(String address) {
         return service.setSharedAddress(SetSharedAddressRequest.newBuilder()
-                .setSharedAddress(
-                        SharedAddress.newBuilder().setVirtualIp(address).setUnicast(isUnicast))
+                .setSharedAddress(SharedAddress.newBuilder().setVirtualIp(address))
                 .build());
     }
 
-    private GetPortalIdentityResponse identity(boolean supportsUnicast) {
-        return service.getPortalIdentity(GetPortalIdentityRequest.newBuilder()
-                .setSupportsUnicast(supportsUnicast)
-                .build());
-    }
-
-    private String conditions() {
-        return api.calls
-                .open()
-                .read(
-                        Freshness.STALE,
-                        view -> SharedAddressStatus.of(view).conditions().toString())
-                .toCompletableFuture()
-                .join()
-                .value();
+    private GetPortalIdentityResponse identity() {
+        return service.getPortalIdentity(GetPortalIdentityRequest.newBuilder().build());
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts without systemd join a strict site again, and leave it. Each join stops where a service has to start. */
+/** Hosts without systemd join a site again, and leave it. Each join stops where a service has to start. */
 class RejoinTest {
     private static final String XRDP = "[Globals]\nport=3389\n";
 
@@ -44,7 +44,7 @@ class RejoinTest {
         TlsDirectory alice = broker.certified("alice", SiteAuthority.USERS);
         administer("login " + broker.address() + " --ca " + alice.authority() + " --cert " + alice.clientCertificate()
                 + " --key " + alice.clientKey());
-        administer("security update --strict");
+
         administer("pool create office");
     }
 

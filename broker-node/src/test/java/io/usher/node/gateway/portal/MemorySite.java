@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** A strict site in this process: a broker, a directory, and the resource "desk" on a host of the pool "office". */
+/** A site in this process: a broker, a directory, and the resource "desk" on a host of the pool "office". */
 final class MemorySite implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
     static final String PASSWORD = "correct horse";
@@ -40,7 +40,7 @@ final class MemorySite implements AutoCloseable {
         tls = new LoopbackTls(folder);
         directory = MemoryDirectory.start(tls.context);
         broker = new MemoryBroker(folder);
-        broker.usher("security update --strict --close-tunnels");
+
         broker.usher("pool create office");
         broker.usher("resource create desk --pool=office");
         host = new ScriptedHost(folder, tls, broker.address());

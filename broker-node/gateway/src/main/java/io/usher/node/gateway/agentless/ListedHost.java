@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param address where it serves RDP, host:port
  * @param speaker where the gateway that proxies it accepts users, host:port; empty if none does
  * @param sessions users of its sessions, by the names that gateways gave the sessions
- * @param trust its recorded identity, without fields if there is none yet; empty if the site does not verify hosts
+ * @param trust its recorded identity, without fields if there is none yet; empty if a broker of 1.0.0 verifies none
  */
 public record ListedHost(
         HostId id,

@@ -99,18 +99,14 @@ final class FileTokens implements TunnelAdmission {
             return Future.failedFuture(badToken());
         }
         return Future.fromCompletionStage(signIn(parts.group(1))
-                        .thenCompose(found -> admit(
-                                open(parts.group(1), found.getSignIn(), parts.group(2)),
-                                client,
-                                found.getCloseTunnels())))
+                        .thenCompose(found -> admit(open(parts.group(1), found.getSignIn(), parts.group(2)), client)))
                 .recover(cause -> Future.failedFuture(refusal(cause)));
     }
 
-    private CompletionStage<TunnelTarget> admit(FileToken token, InetAddress client, boolean endsWithSignIn) {
-        // Such a tunnel counts as use of the sign-in, as an open tab does.
-        Supplier<Future<Boolean>> mayStay = () -> endsWithSignIn
-                ? accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent)
-                : Future.succeededFuture(true);
+    private CompletionStage<TunnelTarget> admit(FileToken token, InetAddress client) {
+        // An open tunnel counts as use of the sign-in, as an open tab does.
+        Supplier<Future<Boolean>> mayStay =
+                () -> accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent);
         return accounts.findForTunnel(token.signInToken(), true)
                 .map(found -> found.orElseThrow(() -> new RelayException("unauthenticated", "the sign-in has ended"))
                         .signIn())

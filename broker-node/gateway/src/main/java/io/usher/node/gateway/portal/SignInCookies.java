@@ -165,7 +165,7 @@ final class SignInCookies {
                 .orElseThrow(PortalException::signedOut);
     }
 
-    /** Signs in with the token of 'usher console': a sign-in to take over, or on a strict site a link to redeem. */
+    /** Signs in with the token of 'usher console': a link to redeem, or below level 7 maybe a sign-in. */
     Future<Visitor> adopt(Exchange exchange, String token) {
         return find(token + ".", false)
                 .compose(found -> found.isPresent() || !SignInToken.isWellFormed(token)

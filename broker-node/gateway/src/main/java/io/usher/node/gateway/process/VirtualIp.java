@@ -66,6 +66,7 @@ final class VirtualIp {
     /** Empty until the brokers have this gateway's address: the holder would not send to it, so it would take over. */
     static Optional<String> request(SharedAddress wanted, Subnet own, List<String> peers) {
         String group = wanted.getVirtualIp() + " " + wanted.getRouterId() + " " + own.device();
+        // An upgraded site keeps multicast until it reaches feature level 7, when all gateways switch together.
         if (!wanted.getUnicast()) {
             return Optional.of(group + "\n");
         }

@@ -216,12 +216,13 @@ class FileTokensTest {
     }
 
     @Test
-    void anOpenTunnelOutlastsItsSignInUnlessTheSiteClosesTunnels() throws Exception {
+    void anOpenTunnelEndsWithItsSignIn() throws Exception {
         TunnelTarget open = admit(token(), HERE);
+        assertThat(open.mayStay().get().await()).isTrue();
 
         portal.send(portal.post("/api/sign-out", cookie, JsonObject.of()));
 
-        assertThat(open.mayStay().get().await()).isTrue();
+        assertThat(open.mayStay().get().await()).isFalse();
     }
 
     @Test

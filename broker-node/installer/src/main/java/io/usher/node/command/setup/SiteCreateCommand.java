@@ -90,7 +90,6 @@ public final class SiteCreateCommand extends SetupCommand {
                         new MachineService(Service.BROKER, folders, programs()),
                         "it is ready",
                         broker::missingForNewSite),
-                new NewSiteSettings(broker),
                 new GrantedRole(broker, Role.ROLE_AGENT, "ou:agents"),
                 new GrantedRole(broker, Role.ROLE_GATEWAY, "ou:gateways"),
                 new GrantedRole(broker, Role.ROLE_PORTAL, "ou:portals"),

@@ -17,6 +17,7 @@ public final class ActivityScope {
     public static <T> Function<BrokerView, T> guarded(String action, Function<BrokerView, T> query) {
         Caller caller = Caller.current();
         return view -> {
+            // Until an upgrade is finished, auditors keep what they had.
             if (!caller.hasAny(ALLOWED) && view.securitySettings().restrictAuditors()) {
                 throw Denial.of(action, ALLOWED, caller).because("it shows who worked when");
             }

@@ -70,7 +70,7 @@ public final class NewHostCheck {
             throw Denial.of("acting for host " + id, Set.of(Role.AGENT), caller)
                     .because("a gateway can act only for agentless hosts");
         }
-        if (isAgentless && view.securitySettings().verifyAgentlessHosts()) {
+        if (isAgentless) {
             throw Denial.of("acting for host " + id, Set.of(Role.GATEWAY), caller)
                     .because("the host is agentless; remove it before it gets an agent");
         }

@@ -1,9 +1,10 @@
 package io.usher.node.api.access;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.factor.SecondFactorPolicy;
+import io.usher.core.model.security.AccountNames;
 import io.usher.core.model.security.GroupName;
-import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignIn;
@@ -27,7 +28,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Finds the sign-in of a token in the replicated state. Thread-safe. */
 public final class SignInLookup {
@@ -39,7 +39,7 @@ public final class SignInLookup {
     private final Predicate<X509Certificate> isOnRevocationList;
 
     /** As of the latest lookup, which precedes every use of a sign-in. */
-    private volatile SecuritySettings latest = SecuritySettings.DEFAULTS.withStrict(true);
+    private volatile Optional<Site> latest = Optional.empty();
 
     SignInLookup(Calls calls, Predicate<X509Certificate> isOnRevocationList) {
         this.isOnRevocationList = isOnRevocationList;
@@ -109,7 +109,7 @@ public final class SignInLookup {
     /** Returns the sign-in or link of a token unless it has ended. */
     public Optional<SignIn> live(BrokerView view, String tokenSha256) {
         SecuritySettings settings = view.securitySettings();
-        latest = settings;
+        latest = view.site();
         LogTime now = view.now().max(calls.logTime());
         return view.security()
                 .signIn(tokenSha256)
@@ -129,10 +129,10 @@ public final class SignInLookup {
                                 new LogTime(Authority.issuedAt(chain.get(0)).toEpochMilli())));
     }
 
-    /** Root on any host can create any account and group there. */
     boolean mayHaveRoles(SignInClaims claims) {
-        SecuritySettings settings = latest;
-        return claims.method() != SignInMethod.HOST_ACCOUNT || !settings.strict() || settings.hostAccountRoles();
+        return latest.map(Site::securitySettings)
+                .orElseGet(SecuritySettings.DEFAULTS::withAllProtections)
+                .allowsRoles(claims.method());
     }
 
     /** A bearer token may stand for a password alone, and nobody is there to type a code. */
@@ -144,7 +144,7 @@ public final class SignInLookup {
             throw Denial.unknown(
                     method,
                     "the site requires a second factor, and the token has none of the claims of"
-                            + " 'usher security update --second-factor-claims'");
+                            + " security.second-factor-claims");
         }
     }
 
@@ -154,21 +154,7 @@ public final class SignInLookup {
         List<String> groups = claims.groups().stream().map(GroupName::value).toList();
         List<String> names = claims.method() == SignInMethod.CALLER
                 ? claims.callerNames()
-                : names(claims.user().value(), claims.groups(), calls.names(), latest);
+                : AccountNames.of(latest.orElseThrow(), claims.user().value(), claims.groups());
         return new Identity(names, claims.user().value(), List.of(), groups);
-    }
-
-    /** Returns the names by which a portal's user gets roles: in the site's form, and also with their own domain. */
-    public static List<String> names(String user, List<GroupName> groups, NameForm form, SecuritySettings settings) {
-        Stream<String> ofGroups = groups.stream()
-                .map(GroupName::value)
-                .flatMap(group -> settings.groupsFollowDomains()
-                        ? Stream.of(form.group(group), form.user(group))
-                        : Stream.of(form.group(group)));
-        return Stream.concat(
-                        Stream.of(form.user(user), form.group(user)).map(name -> "user:" + name),
-                        ofGroups.map(name -> "group:" + name))
-                .distinct()
-                .toList();
     }
 }

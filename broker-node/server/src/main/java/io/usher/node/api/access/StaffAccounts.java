@@ -1,6 +1,7 @@
 package io.usher.node.api.access;
 
 import io.usher.core.model.factor.UserFactors;
+import io.usher.core.model.security.AccountNames;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
@@ -54,7 +55,7 @@ public record StaffAccounts(List<IdentityPattern> administrators) {
                 .toList();
         List<String> names = Stream.concat(recordedSpellings(security, user), grantedSpellings(view, user))
                 .distinct()
-                .flatMap(name -> SignInLookup.names(name, groups, view.names(), view.securitySettings()).stream())
+                .flatMap(name -> view.site().stream().flatMap(site -> AccountNames.of(site, name, groups).stream()))
                 .distinct()
                 .toList();
         return !Collections.disjoint(view.roles().rolesOf(names), STAFF)

@@ -4,7 +4,6 @@ import io.grpc.stub.StreamObserver;
 import io.usher.core.command.RecordLogon;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RequestActions;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.NameForm;
@@ -24,7 +23,6 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.ActionMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.PoolMapping;
-import io.usher.node.replication.Committed;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
@@ -96,15 +94,13 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
         NameForm names = view.names();
         boolean isOtherUser = !names.user(NameForm.lowerCase(verdict.getAccount()))
                 .equals(names.user(NameForm.lowerCase(asked.value())));
-        if (verdict.getAccepted() && isOtherUser && view.securitySettings().strict()) {
+        if (verdict.getAccepted() && isOtherUser) {
             LOG.warn(
                     "refused a sign-in: {} accepted the password for another account than it was asked about",
                     verdict.getHost());
             return CheckPasswordResponse.getDefaultInstance();
         }
-        return view.featureLevel().covers(FeatureLevel.LAUNCHES)
-                ? verdict
-                : verdict.toBuilder().clearHost().build();
+        return verdict;
     }
 
     /** Errors repeat neither field, since people type passwords into both. */
@@ -165,18 +161,14 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                                 .charge(
                                         Quota.LOG_OFFS,
                                         call.names().user(own.value().get().user())));
-                        return submitAsUser(call, ActionMapping.toCommand(action), request.getRequestId());
+                        RequestActions command = ActionMapping.toCommand(action);
+                        return call.submit(
+                                new RequestActions(command.target(), command.order(), true), request.getRequestId());
                     })
                     .thenApply(committed -> EndOwnSessionResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());
         });
-    }
-
-    private static CompletionStage<Committed> submitAsUser(Call call, RequestActions command, String requestId) {
-        return call.hasFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION)
-                .thenCompose(isSupported ->
-                        call.submit(new RequestActions(command.target(), command.order(), isSupported), requestId));
     }
 
     private CompletionStage<SignIn> signIn(Call call, String tokenSha256) {
@@ -215,9 +207,7 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                                         call.deadline())
                                 .thenApply(answer -> permit.checked(prepared(session.host(), answer)))
                                 .thenCompose(logon -> withIdleTimeout(call, session.host(), logon))
-                                .thenCompose(logon -> permit.isRecorded()
-                                        ? recorded(call, id, logon)
-                                        : CompletableFuture.completedFuture(logon));
+                                .thenCompose(logon -> recorded(call, id, logon));
                     });
         });
     }

@@ -2,7 +2,6 @@ package io.usher.node.api.agent;
 
 import com.google.protobuf.ByteString;
 import io.usher.core.command.Refusal.Detail;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.NameForm;
@@ -25,19 +24,16 @@ import java.util.Optional;
 /**
  * Decides what a portal may ask of a session's host.
  *
- * @param verifiedHost the session's host, if it is agentless and the site verifies those
+ * @param verifiedHost the session's host, if it is agentless
  * @param signIn the live sign-in that the portal has shown, if it has shown one
  * @param isFromSamePool whether a host in the pool of the session's host accepted the password of that sign-in
- * @param isRecorded whether the log of the site can record logons
  */
 record LogonPermit(
         Optional<Session> found,
         Optional<Host> verifiedHost,
         Optional<SignIn> signIn,
         boolean isFromSamePool,
-        NameForm names,
-        boolean needsSignIn,
-        boolean isRecorded) {
+        NameForm names) {
 
     static LogonPermit of(BrokerView view, SessionId session, Optional<SignIn> signIn) {
         Optional<Session> found = view.session(session);
@@ -48,15 +44,11 @@ record LogonPermit(
         return new LogonPermit(
                 found,
                 found.map(Session::host)
-                        .filter(id -> view.securitySettings().verifyAgentlessHosts())
                         .flatMap(view::host)
                         .filter(host -> host.settings().agentlessAddress().isPresent()),
                 signIn,
                 vouching.isPresent() && vouching.equals(asked),
-                view.names(),
-                view.securitySettings().strict()
-                        || view.securitySettings().secondFactor().required(),
-                view.featureLevel().covers(FeatureLevel.SECURITY));
+                view.names());
     }
 
     /** Returns the session, if it can be entered. */
@@ -78,10 +70,7 @@ record LogonPermit(
                 .setOneTimePassword(request.getOneTimePassword());
         Question.Builder question = Question.newBuilder().setUser(session.user().value());
         if (signIn.isEmpty()) {
-            if (needsSignIn) {
-                throw refusal("the request names none; upgrade the gateway");
-            }
-            return question.setPrepareLogon(asked).build();
+            throw refusal("the request names none");
         }
         if (!names.isSame(signIn.get().user(), session.user())) {
             throw refusal("the sign-in belongs to another user");
@@ -114,7 +103,6 @@ record LogonPermit(
                 .setHostName(Address.parse(host.settings().agentlessAddress().orElseThrow())
                         .host())
                 .setHostToVerify(Names.of(host.id()))
-                // Portals of earlier releases check only this.
                 .setCertificateSha256(host.trust()
                         .map(trust -> ByteString.fromHex(trust.trusted().certificate()))
                         .orElse(answer.getCertificateSha256()))

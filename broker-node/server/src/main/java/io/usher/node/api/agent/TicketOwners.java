@@ -28,11 +28,9 @@ final class TicketOwners {
 
     private TicketOwners() {}
 
-    /** Adds the owner check to the answer that admits a user, if the site is strict. */
+    /** Adds the owner check to the answer that admits a user. */
     static RedeemResult withCheck(RedeemResult admitted, SessionId session, BrokerView view, HostId host) {
-        if (!view.securitySettings().strict()) {
-            return admitted;
-        }
+
         Matcher name = MAYBE_CUT.matcher(admitted.getUser());
         boolean mayBeLonger =
                 name.matches() && !needsSecondFactor(session, view) && !areToldApart(name.group(1), view, host);

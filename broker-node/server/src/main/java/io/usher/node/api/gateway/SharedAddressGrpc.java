@@ -9,12 +9,10 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.gateway.Gateway;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
-import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.pki.PortalCertificate;
 import io.usher.node.pki.SharedCertificate;
@@ -68,7 +66,7 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                                     routerId(
                                             request.getSharedAddress(),
                                             found.value().siteId()),
-                                    isUnicast(request.getSharedAddress(), found.value())),
+                                    request.getSharedAddress().hasVirtualIp()),
                             found.value()))
                     .thenCompose(command -> call.submit(command, request.getRequestId()))
                     .thenApply(committed -> SetSharedAddressResponse.newBuilder()
@@ -102,27 +100,6 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
         return given.hasVirtualIp() && given.getRouterId() == 0
                 ? 1 + Math.floorMod((siteId + "/" + given.getVirtualIp()).hashCode(), MAX_ROUTER_ID)
                 : given.getRouterId();
-    }
-
-    /**
-     * A firewall may allow only multicast, so an address that has it keeps it until an administrator says otherwise.
-     */
-    private static boolean isUnicast(SharedAddress given, Current site) {
-        if (!given.hasVirtualIp()) {
-            return false;
-        }
-        List<Gateway> unable = site.status().withoutUnicast(given.getVirtualIp());
-        boolean hasLevel = site.level().covers(FeatureLevel.UNICAST_VRRP);
-        if (given.getUnicast() && hasLevel && !unable.isEmpty()) {
-            throw InvalidFieldsException.of(
-                    "shared_address.unicast", "needs an upgrade of these gateways: " + SharedAddressStatus.ids(unable));
-        }
-        return given.getUnicast()
-                || site.status()
-                        .address()
-                        .filter(old -> old.isVirtualIp() && old.host().equals(given.getVirtualIp()))
-                        .map(old -> old.unicast())
-                        .orElse(hasLevel && unable.isEmpty());
     }
 
     private CompletionStage<SetSharedAddress> checked(SetSharedAddress command, Current site) {
@@ -172,25 +149,13 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                 observer,
                 call -> current(call).thenCompose(found -> {
                     var response = GetPortalIdentityResponse.newBuilder().setHeader(call.header(found));
-                    found.value()
-                            .status()
-                            .toProto()
-                            .ifPresent(shared -> response.setSharedAddress(asSeenBy(request, shared)));
+                    found.value().status().toProto().ifPresent(response::setSharedAddress);
                     response.addAllVrrpPeers(found.value().status().peers());
                     return certificates
                             .issue(found.value().certificate())
                             .thenApply(
                                     pem -> response.setKeyAndCertificates(pem).build());
                 }));
-    }
-
-    /** A gateway that knows only multicast would not hear the others, and take the address too. */
-    private static SharedAddress asSeenBy(GetPortalIdentityRequest caller, SharedAddress shared) {
-        return shared.getUnicast() && !caller.getSupportsUnicast()
-                ? SharedAddress.newBuilder()
-                        .setLoadBalancer(shared.getVirtualIp())
-                        .build()
-                : shared;
     }
 
     /** Linearizable, because a gateway would give up the virtual IP after a stale answer. */

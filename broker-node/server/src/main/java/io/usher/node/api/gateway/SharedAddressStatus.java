@@ -47,17 +47,6 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
                         .toList());
     }
 
-    /** Returns the gateways that could hold a virtual IP, but only by multicast. Below feature level 6 that is all. */
-    List<Gateway> withoutUnicast(String virtualIp) {
-        return portals.stream()
-                .filter(gateway -> gateway.profile()
-                        .virtualIp()
-                        .filter(status -> status.subnetOf(virtualIp).isPresent()
-                                && status.addressBeside(virtualIp).isEmpty())
-                        .isPresent())
-                .toList();
-    }
-
     /** Returns the subnets in which a gateway could hold a virtual IP. */
     List<AddressRange> subnets() {
         return portals.stream()
@@ -112,22 +101,8 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
                             + " cut off when theirs fails; set one with 'usher site set-address'"));
         }
         return address.filter(SharedAddress::isVirtualIp)
-                .map(present -> Stream.concat(
-                                conditions("the virtual IP " + present.host()).stream(), multicast(present).stream())
-                        .toList())
+                .map(present -> conditions("the virtual IP " + present.host()))
                 .orElse(List.of());
-    }
-
-    private Optional<Condition> multicast(SharedAddress present) {
-        if (present.unicast()
-                || portals.isEmpty()
-                || !withoutUnicast(present.host()).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(ConditionType.SECURITY_SETTINGS.of("the virtual IP uses multicast, and disturbs any other"
-                + " VRRP group with the router id " + present.routerId() + "; allow IP protocol 112 between the"
-                + " gateways' addresses, and run 'usher site set-address --virtual-ip " + present.host()
-                + " --unicast'"));
     }
 
     private List<Condition> conditions(String virtualIp) {
@@ -150,7 +125,7 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
         } else if (standbys.isEmpty() && !outside.isEmpty()) {
             found.add(ConditionType.REDUNDANCY.of(
                     "no gateway can take over " + virtualIp + ": the other portals (" + ids(outside)
-                            + ") are in another subnet, listen on one address only, or need an upgrade;"
+                            + ") are in another subnet, or listen on one address only;"
                             + " use a load balancer"));
         }
         long ports = Stream.concat(holders.stream(), standbys.stream())
@@ -168,7 +143,7 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
         return gateway.profile().portalAddress().replaceFirst(".*:", "");
     }
 
-    static String ids(List<Gateway> gateways) {
+    private static String ids(List<Gateway> gateways) {
         return gateways.stream().map(gateway -> gateway.id().toString()).collect(Collectors.joining(", "));
     }
 }

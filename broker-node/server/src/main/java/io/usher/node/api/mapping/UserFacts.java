@@ -76,7 +76,7 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
 
     /** Returns the input of filtering rules at one moment. */
     public FilterFacts at(LogTime now, BrokerView view) {
-        return FilterFacts.of(view.names(), view.groupMatch(), new FilterFacts.Requester(user, groups, client), now);
+        return view.factsOf(new FilterFacts.Requester(user, groups, client), now);
     }
 
     /** Sorted and without duplicates: the same groups in another order are the same request. */

@@ -8,11 +8,9 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.decide.enrollment.Revocation;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
-import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import io.usher.node.api.call.Call;
@@ -21,7 +19,6 @@ import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -29,9 +26,8 @@ import java.util.concurrent.CompletionStage;
  * checked before the log: two concurrent revocations can both pass.
  *
  * @param consequences one clause for each such role
- * @param arePrevented whether the site refuses them by default
  */
-public record Lockouts(List<String> consequences, boolean arePrevented) {
+public record Lockouts(List<String> consequences) {
 
     private static final List<Map.Entry<Role, String>> ESSENTIAL = List.of(
             Map.entry(Role.PORTAL, "with no portal left, nobody can sign in to a desktop or the console"),
@@ -47,12 +43,10 @@ public record Lockouts(List<String> consequences, boolean arePrevented) {
         }
         RoleHolders before = new RoleHolders(view, view.roles());
         RoleHolders after = new RoleHolders(view, table);
-        return new Lockouts(
-                ESSENTIAL.stream()
-                        .filter(role -> after.hasLost(role.getKey(), before))
-                        .map(Map.Entry::getValue)
-                        .toList(),
-                view.securitySettings().preventLockouts());
+        return new Lockouts(ESSENTIAL.stream()
+                .filter(role -> after.hasLost(role.getKey(), before))
+                .map(Map.Entry::getValue)
+                .toList());
     }
 
     /** Completes with the warnings for a command, or fails as {@link #require} does. */
@@ -64,25 +58,12 @@ public record Lockouts(List<String> consequences, boolean arePrevented) {
     /** Returns the consequences; throws {@link ApiException} unless the request's allow_lockout permits them. */
     public List<String> require(Message request) {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName("allow_lockout");
-        boolean isAllowed = request.hasField(field) ? (Boolean) request.getField(field) : !arePrevented;
+        boolean isAllowed = (Boolean) request.getField(field);
         if (!isAllowed && !consequences.isEmpty()) {
             throw ApiException.of(
                     ErrorReason.ERROR_REASON_LOCKOUT, new Detail("consequence", String.join(", and ", consequences)));
         }
         return consequences;
-    }
-
-    /**
-     * Warns a strict site with portals that lacks the guard. Any other has a more urgent warning, or little to lose.
-     */
-    static Optional<String> settingWarning(BrokerView view) {
-        SecuritySettings settings = view.securitySettings();
-        if (settings.preventLockouts() || !settings.strict() || view.roles().count(Role.PORTAL) == 0) {
-            return Optional.empty();
-        }
-        String upgrade = view.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION) ? "" : "'usher site upgrade' and ";
-        return Optional.of("a script can lock everyone out by revoking one role or certificate; run " + upgrade
-                + "'usher security update --prevent-lockouts'");
     }
 
     private static RoleTable apply(BrokerView view, RoleTable table, Command command) {

@@ -1,6 +1,5 @@
 package io.usher.node.api.security;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
@@ -24,6 +23,7 @@ public final class SecurityWarnings {
     /** Returns each problem with the command that corrects it. */
     public static List<Condition> of(BrokerView view) {
         List<Condition> found = new ArrayList<>(ConditionType.SECURITY_SETTINGS.ofEach(settings(view)));
+        found.addAll(UpgradeWarnings.of(view));
         found.addAll(HostIdentityWarnings.of(view));
         found.addAll(ConditionType.CERTIFICATE.ofEach(new LockedOutMachines(view).warnings()));
         return found;
@@ -31,28 +31,22 @@ public final class SecurityWarnings {
 
     private static List<String> settings(BrokerView view) {
         List<String> warnings = new ArrayList<>();
-        // A site without roles authenticates nobody, and so listens on loopback only.
-        if (!view.securitySettings().strict() && !view.roles().grants().isEmpty()) {
-            String upgrade = view.featureLevel().covers(FeatureLevel.SECURITY) ? "" : "'usher site upgrade' and ";
-            warnings.add("strict security is off, so a compromised host or gateway can act as any user; read"
-                    + " \"Strict security\" in the manual, then run " + upgrade + "'usher security update --strict'");
-        }
         SecondFactorPolicy secondFactor = view.securitySettings().secondFactor();
         if (secondFactor.required() && secondFactor.enrollUntil().isEmpty()) {
             warnings.add("a password alone enrolls a user's first second factor, without an end; run"
-                    + " 'usher security update --enroll-until DATE'");
+                    + " 'usher site config set security.enroll-until=DATE'");
         }
         if (view.roles().rolesOf(List.of("ou:gateways")).contains(Role.PORTAL)) {
             warnings.add("every gateway has the role portal, and so can sign in as any user; run 'usher role grant"
                     + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"
                     + " ones, and then 'usher role revoke portal ou:gateways'");
         }
-        warnings.addAll(new AccountWarnings(view).warnings());
+
         poolsWithMixedTransfers(view)
                 .forEach(pool -> warnings.add("the resources of pool " + pool + " block different"
                         + " transfers, so users can bypass a block through another resource; give them the same"
                         + " --block-transfer, or pools of their own"));
-        Lockouts.settingWarning(view).ifPresent(warnings::add);
+
         return warnings;
     }
 

@@ -2,11 +2,11 @@ package io.usher.node.api.siteconfig;
 
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.broker.SiteConfig;
+import io.usher.core.model.security.AccountNames;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.access.SignInLookup;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
 import io.usher.proto.v1.ErrorReason;
@@ -45,7 +45,7 @@ public record SignInLockouts(SiteConfig before, Optional<SignInMethod> ofCaller,
 
     private static boolean isAdministrator(BrokerView view, SignInClaims claims) {
         List<String> names =
-                SignInLookup.names(claims.user().value(), claims.groups(), view.names(), view.securitySettings());
+                AccountNames.of(view.site().orElseThrow(), claims.user().value(), claims.groups());
         return view.roles().rolesOf(names).contains(Role.ADMIN);
     }
 

@@ -1,0 +1,30 @@
+package io.usher.core.decide.upgrade;
+
+/**
+ * A change of someone's access by the upgrade, which an administrator should review.
+ *
+ * @param subject what has changed, as its kind says
+ * @param detail as its kind says; may be empty
+ */
+public record AccessChange(Kind kind, String subject, String detail) {
+    /** The names of the constants are stored. */
+    public enum Kind {
+        /** Host accounts keep their roles. */
+        HOST_ACCOUNTS,
+        /** A sign-in is shorter than a working day, and now ends its tunnels. */
+        TUNNELS,
+        /** The certificate of the machine in the subject loses the role in the detail. */
+        MACHINE,
+        /** The group in the subject loses the role in the detail. */
+        ROLE_OF_GROUP,
+        /** The group in the subject no longer matches the rule in the detail. */
+        RULE_OF_GROUP,
+        /** The identity in the subject is an auditor, and loses the sign-ins and decisions. */
+        AUDITOR
+    }
+
+    /** How the site's configuration names it. */
+    String id() {
+        return (kind.name() + " " + subject + " " + detail).strip();
+    }
+}

@@ -1,0 +1,74 @@
+package io.usher.core.decide.upgrade;
+
+import io.usher.core.event.EnrollmentChange;
+import io.usher.core.event.Event;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.ConfigEntry;
+import io.usher.core.model.broker.Site;
+import io.usher.core.model.broker.SiteConfig;
+import io.usher.core.model.gateway.SharedAddress;
+import io.usher.core.model.security.IdentityPattern;
+import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.Role;
+import io.usher.core.model.security.RoleGrant;
+import io.usher.core.state.BrokerView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Adapts a site that is raised to the level at which every protection holds. People keep their access where that gives
+ * nobody more than before; the other changes are listed for an administrator.
+ *
+ * @param before the site below that level
+ */
+public record StrictUpgrade(BrokerView view, Site before) {
+
+    /** A machine that would take the site's last administrators with it. */
+    public Optional<IdentityPattern> lastAdministrator() {
+        List<RoleGrant> grants = view.roles().grants().stream()
+                .filter(grant -> grant.role() == Role.ADMIN)
+                .toList();
+        boolean areLost = !before.securitySettings().strict()
+                && grants.stream().allMatch(new AccessChanges(view, before)::isOfMachine);
+        return grants.stream().filter(any -> areLost).map(RoleGrant::identity).findFirst();
+    }
+
+    /** The raised site with what it keeps. */
+    public Site adapt(Site raised, LogPosition position) {
+        List<AccessChange> changes = new AccessChanges(view, before).coming();
+        Site site = raised.withSharedAddress(raised.sharedAddress().map(StrictUpgrade::withUnicast), position);
+        if (changes.stream().anyMatch(change -> change.kind() == AccessChange.Kind.HOST_ACCOUNTS)) {
+            site = site.with(site.securitySettings().withHostAccountRoles(), position);
+        }
+        return changes.isEmpty() ? site : site.withConfig(Optional.of(listing(changes, position)));
+    }
+
+    private static SharedAddress withUnicast(SharedAddress address) {
+        return new SharedAddress(address.host(), address.routerId(), address.createdMillis(), address.isVirtualIp());
+    }
+
+    private SiteConfig listing(List<AccessChange> changes, LogPosition position) {
+        List<String> ids = changes.stream()
+                .map(AccessChange::id)
+                .limit(ConfigEntry.MAX_ITEMS)
+                .toList();
+        return new SiteConfig(
+                Stream.concat(
+                                view.config().entries().stream()
+                                        .filter(entry -> !entry.key().equals(AccessChanges.KEY)),
+                                Stream.of(new ConfigEntry(AccessChanges.KEY, ids, "")))
+                        .sorted(Comparator.comparing(ConfigEntry::key))
+                        .toList(),
+                position);
+    }
+
+    /** Logins had no end, so their year begins now. */
+    public Stream<Event> extendedLogins(LogTime now) {
+        return view.security().enrollments().of(JoinPurpose.USER).stream()
+                .filter(login -> !before.securitySettings().strict() && !login.isOver(now))
+                .map(login -> new Event.EnrollmentChanged(login.restarted(now), EnrollmentChange.EXTENDED));
+    }
+}

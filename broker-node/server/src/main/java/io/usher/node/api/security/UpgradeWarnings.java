@@ -1,0 +1,64 @@
+package io.usher.node.api.security;
+
+import io.usher.core.decide.upgrade.AccessChange;
+import io.usher.core.decide.upgrade.AccessChanges;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
+import java.util.List;
+import java.util.Locale;
+
+/** Names those whose access an upgrade changes, each with the command that deals with it. */
+final class UpgradeWarnings {
+    /** The others appear as these go away. */
+    private static final int MAX_SHOWN = 10;
+
+    private UpgradeWarnings() {}
+
+    static List<Condition> of(BrokerView view) {
+        String dismissal = view.featureLevel().covers(FeatureLevel.ALWAYS_STRICT)
+                ? "; to accept all such changes, run 'usher site config unset " + AccessChanges.KEY + "'"
+                : "";
+        return AccessChanges.open(view).stream()
+                .limit(MAX_SHOWN)
+                .map(change -> ConditionType.ACCESS_CHANGED.of(text(change) + dismissal))
+                .toList();
+    }
+
+    private static String text(AccessChange change) {
+        String subject = change.subject();
+        String role = change.detail().toLowerCase(Locale.ROOT);
+        return switch (change.kind()) {
+            case HOST_ACCOUNTS ->
+                "host accounts keep their roles in the upgrade, although root on any host can create one; give your"
+                        + " staff certificates or directory accounts, and after the upgrade run"
+                        + " 'usher site config set security.host-account-roles=false'";
+            case TUNNELS ->
+                "with the upgrade, RDP clients are disconnected when their sign-in ends, within a working day; run"
+                        + " 'usher site config set security.sign-in-lifetime=12h'";
+            case MACHINE ->
+                "with the upgrade, the certificate of machine " + subject + " loses the role " + role
+                        + "; give its programs a credential with 'usher credential create', grant the role to a person"
+                        + " if nobody else has it, and run 'usher role revoke " + role + " " + quoted("cn:" + subject)
+                        + "'";
+            case ROLE_OF_GROUP ->
+                "with the upgrade, the group " + subject + " loses the role " + role
+                        + ", which belongs to a group with a"
+                        + " similar name; if it should have it, run 'usher role grant " + role + " "
+                        + quoted("group:" + subject) + "'";
+            case RULE_OF_GROUP ->
+                "with the upgrade, the group " + subject + " no longer matches rule " + change.detail()
+                        + "; if it should, add its full name to the rule with 'usher export' and 'usher apply'";
+            case AUDITOR ->
+                "with the upgrade, the auditor " + subject + " can no longer read sign-ins and decisions; if that is"
+                        + " needed, run 'usher role grant reporter " + quoted(subject)
+                        + "', which also opens the access record";
+        };
+    }
+
+    /** For a shell. Users can name groups, so a name must not be able to add to the command. */
+    private static String quoted(String name) {
+        return name.replaceAll("[^\\p{L}\\p{N}@:._-]", "\\\\$0");
+    }
+}
