@@ -55,9 +55,13 @@ class TabTest(HelperTest):
         names = [("a.txt", "a.txt"), ("a.txt", "a (2).txt"), ("../b\n", "_b_"), ("..", "file"), ("link", "link (2)"),
                  ("日" * 200 + ".txt", "日" * 78 + ".txt")]
         for name, expected in names:
-            self.assertEqual(expected, self.ask(TO_HOST, expected.encode(), type="write", offset=0, name=name)["name"])
-        for last, reply in (({"type": "cancel"}, {}), ({"type": "write", "offset": 9}, {"error": "failed"})):
-            self.ask(TO_HOST, b"part", type="write", offset=0)
+            self.ask(TO_HOST, type="begin-upload", upload=expected, size=1)
+            saved = self.ask(TO_HOST, expected.encode(), type="write", upload=expected, offset=0, name=name)
+            self.assertEqual(expected, saved["name"])
+        gap = {"type": "write", "upload": "x", "offset": 9}
+        for last, reply in (({"type": "cancel"}, {}), (gap, {"error": "failed"})):
+            self.ask(TO_HOST, type="begin-upload", upload="x", size=9)
+            self.assertEqual({}, self.ask(TO_HOST, b"part", type="write", upload="x", offset=0))
             self.assertEqual(reply, self.ask(TO_HOST, **last))
             found = {file.name: file.read_bytes() for file in (self.home / UPLOADS).iterdir() if file.exists()}
             self.assertEqual({expected: expected.encode() for _, expected in names}, found)
@@ -123,17 +127,18 @@ class TabTest(HelperTest):
             (self.home / "work" / name).write_text("text")
         self.assertEqual([{"name": "notes", "isFolder": False, "size": 4}],
                          self.ask(FROM_HOST, type="list", path=["work"])["entries"])
-        self.ask(FROM_HOST, type="read", path=["work", "notes"], offset=1)
+        self.ask(FROM_HOST, type="read", path=["work", "notes"], offset=1, length=9)
         self.assertEqual(b"ext", self.data)
         for path in (["work", ".key"], ["work", "pipe"], ["..", self.home.name, "desktop"], [f"{self.home}/desktop"]):
-            self.assertEqual({"error": "denied"}, self.ask(FROM_HOST, type="read", path=path, offset=0), path)
+            reply = self.ask(FROM_HOST, type="read", path=path, offset=0, length=9)
+            self.assertEqual({"error": "denied"}, reply, path)
 
     def test_a_request_has_only_the_effect_that_the_gateway_sees(self):
         self.print("Salaries")
         status = self.connect()["status"]
         self.assertNotIn("Salaries", str(status))
-        read = {"type": "read", "path": [PRINTOUTS, "Salaries.pdf"], "offset": 0}
-        write = {"type": "write", "name": "new", "offset": 0}
+        read = {"type": "read", "path": [PRINTOUTS, "Salaries.pdf"], "offset": 0, "length": 9}
+        write = {"type": "begin-upload", "upload": "new", "size": 0}
         for kind, request in ((CONTROL, read), (TO_HOST, read), (CONTROL, write), (FROM_HOST, write)):
             self.assertEqual({"error": "failed"}, self.ask(kind, **request))
 

@@ -15,8 +15,6 @@ from .uploads import Uploads
 from .user_files import PRINTOUTS, UPLOADS, entries, newest, read_part, visible_path
 
 POLL_INTERVAL = 1.0
-# For pages of earlier releases, which name no length.
-DEFAULT_PART_BYTES = 64 * 1024
 MAX_PART_BYTES = 256 * 1024
 MAX_LISTED = 1000
 
@@ -50,6 +48,7 @@ class Tab:
     def _poll(self, now: float) -> None:
         self._printouts.poll(now)
         printouts = {"printouts": list(self._printouts.names), "latest": self._printouts.latest()}
+        # Pages of 1.0.0 use keys only if this says so.
         self._channel.announce({**printouts, "hasKeys": True})
         self._uploads.poll(now)
 
@@ -75,7 +74,7 @@ class Tab:
 
     def _read(self, request: Fields) -> tuple[Fields, bytes]:
         if request["type"] == "read":
-            length = min(request.get("length", DEFAULT_PART_BYTES), MAX_PART_BYTES)
+            length = min(request["length"], MAX_PART_BYTES)
             data, status = read_part(visible_path(self._home, request["path"]), request["offset"], length)
             return {"size": status.st_size, "version": f"{status.st_ino}-{status.st_size}-{status.st_mtime_ns}"}, data
         if request["type"] == "begin-download":

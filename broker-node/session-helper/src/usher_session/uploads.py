@@ -14,7 +14,7 @@ TIMEOUT = 2 * 3600.0
 
 
 class Uploads:
-    """Takes one file at a time. The page gives each an id, which pages of earlier releases do not."""
+    """Takes one file at a time. The page gives each an id."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -25,7 +25,7 @@ class Uploads:
 
     def begin(self, upload: object, size: int) -> Fields:
         """Returns the offset at which to go on, or the file's name if only the last reply was lost."""
-        if upload is not None and upload == self._id:
+        if upload == self._id:
             if self._name is not None:
                 return {"name": self._name}
             if self._file is not None:
@@ -42,9 +42,7 @@ class Uploads:
 
     def write(self, request: Fields, data: bytes) -> Fields:
         """The last part has the file's name."""
-        if "upload" not in request and request["offset"] == 0:
-            self.begin(None, 0)
-        if self._file is None or (self._id, self._file.content.tell()) != (request.get("upload"), request["offset"]):
+        if self._file is None or (self._id, self._file.content.tell()) != (request["upload"], request["offset"]):
             raise ValueError("a part of the upload is missing")
         self._deadline = time.monotonic() + TIMEOUT
         self._file.content.write(data)

@@ -20,8 +20,8 @@ class Host {
   maxOpen = 0;
   connections = 0;
 
-  constructor({ hasKeys = true, lifetime = () => Infinity } = {}) {
-    Object.assign(this, { hasKeys, lifetime });
+  constructor({ lifetime = () => Infinity } = {}) {
+    Object.assign(this, { lifetime });
   }
 
   transfer(fields) {
@@ -56,7 +56,7 @@ class Host {
     };
     const channel = this.channel = { send };
     const helper = new SessionHelper(channel, end.signal);
-    this.announce = () => channel.onData(encode({ status: { hasKeys: this.hasKeys || undefined } }));
+    this.announce = () => channel.onData(encode({ status: {} }));
     this.refuse = () => {
       open.length = 0;
       token++;
@@ -69,13 +69,13 @@ class Host {
   #answer({ type, offset, length, name }, data) {
     this.types.push(type);
     if (type === "read") {
-      const part = CONTENT.subarray(offset, offset + (this.hasKeys ? length : 65_536));
+      const part = CONTENT.subarray(offset, offset + length);
       return [{ size: CONTENT.length, version: this.version }, part];
     }
     if (type !== "write") {
       return [{ key: KEY, offset: this.received.length, name: this.saved[0]?.name, paths: {} }];
     }
-    this.received = Buffer.concat([this.received.subarray(0, this.hasKeys ? Infinity : offset), data]);
+    this.received = Buffer.concat([this.received, data]);
     assert.equal(this.received.length, offset + data.length);
     if (name) {
       this.saved.push({ name, content: this.received });
@@ -100,15 +100,6 @@ test("files arrive whole and once, wherever connections end", async () => {
     assert.ok(CONTENT.equals(await read(host)));
     assert.ok(host.maxOpen > 1);
   }
-});
-
-test("a helper of an earlier release gets one request at a time, and an upload from its start", async () => {
-  const host = new Host({ hasKeys: false, lifetime: (count) => count % 2 ? Infinity : 4 });
-  await upload(new File([CONTENT], "a"), host.transfer());
-  assert.deepEqual(host.saved, [{ name: "a", content: CONTENT }]);
-  host.connections = 1;
-  assert.ok(CONTENT.equals(await read(host)));
-  assert.deepEqual([host.maxOpen, [...new Set(host.types)]], [1, ["write", "read"]]);
 });
 
 test("a download fails if the file changes, and waits for a slow disk", async () => {

@@ -29,7 +29,7 @@ async function simulate({ site = answers, heartbeat = Infinity, tick = 500, buff
   return result;
 }
 
-test("an idle page keeps sending, and is content with the heartbeats of an earlier release", async () => {
+test("an idle page keeps sending, and is content with slow heartbeats", async () => {
   assert.deepEqual(await simulate({ heartbeat: 2_000 }), { lostAt: undefined, sent: 100 });
 });
 

@@ -35,7 +35,7 @@ test("a click tries three hosts, and then names the cause", async () => {
   assert.deepEqual(await failThrice(), [OTHER_HOST, OTHER_HOST, "host_disk"]);
 });
 
-test("a reconnect, an application that has run, and an older gateway lead to no other host", async () => {
+test("a reconnect, an application that has run, and a refused report lead to no other host", async () => {
   answer({ released: true, started: true });
   assert.deepEqual(await failThrice({ isReturn: true }), UNDECIDED);
   assert.deepEqual(await failThrice({ seat: { ...SEAT, kind: "application" } }), UNDECIDED);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.node.cli.ExitCode;
 import io.usher.proto.v1.Action;
-import io.usher.proto.v1.BrokerStatus;
-import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.proto.v1.ListActionsRequest;
 import io.usher.proto.v1.ListActionsResponse;
 import io.usher.proto.v1.RequestActionsResponse;
@@ -46,12 +44,6 @@ class ActionRequestTest {
 
     @Test
     void tellsOfItBeforehandToo() {
-        broker.answer(
-                "GetBrokerStatus",
-                GetBrokerStatusResponse.newBuilder()
-                        .setStatus(BrokerStatus.newBuilder().setVersion("0.2.0").setHighestFeatureLevel(2))
-                        .build());
-
         Run run = Run.against(broker, "session", "log-off", "--pool", "big", "--dry-run");
 
         assertThat(run.code()).isEqualTo(ExitCode.PARTLY_DONE);

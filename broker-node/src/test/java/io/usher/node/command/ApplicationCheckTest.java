@@ -30,11 +30,6 @@ class ApplicationCheckTest {
     }
 
     @Test
-    void anOlderBrokerCausesNoWarning() {
-        assertThat(create("--command-line=edit")).isEqualTo(new Run(0, "resources/a\n", ""));
-    }
-
-    @Test
     void aCheckThatHangsIsGivenUpLongBeforeTheTimeoutOfTheCommand() {
         broker.stream("CheckApplication", Message.class, (request, observer) -> {});
 

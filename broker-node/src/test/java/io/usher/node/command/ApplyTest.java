@@ -30,7 +30,7 @@ class ApplyTest {
     private Path folder;
 
     ApplyTest() throws IOException {
-        broker = SettingsRoundTripTest.upgraded();
+        broker = new SampleBroker();
     }
 
     @AfterEach
@@ -191,7 +191,6 @@ class ApplyTest {
 
     @Test
     void scalesImageFilesBesideTheSettingsAlikeEachTime() throws IOException {
-        usher("site", "upgrade", "--yes");
         Path photo = folder.resolve("photo.jpg");
         ImageIO.write(new BufferedImage(900, 300, BufferedImage.TYPE_INT_RGB), "jpeg", photo.toFile());
         String file = "branding: {logo: photo.jpg}\nresources: {desktop: {icon: photo.jpg}}";

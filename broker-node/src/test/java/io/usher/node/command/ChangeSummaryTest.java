@@ -63,7 +63,6 @@ class ChangeSummaryTest {
 
     @Test
     void stillPrintsANewToken() {
-        assertThat(onTerminal("site upgrade").out()).startsWith("Set the feature level of the site to ");
 
         assertThat(onTerminal("token create user vera --role admin").out())
                 .matches("Created a join token for user vera with role admin, valid until \\S+Z\\.\nusher_\\S+\n");
@@ -79,7 +78,6 @@ class ChangeSummaryTest {
 
     @Test
     void asksBeforeAChangeEndsSignInsButNotInAScript() {
-        onTerminal("site upgrade");
         SignInClaims claims =
                 new SignInClaims(new UserName("vera"), List.of(), SignInMethod.HOST_ACCOUNT, "", List.of(), List.of());
         broker.commit(new CreateSignIn("a".repeat(64), claims));

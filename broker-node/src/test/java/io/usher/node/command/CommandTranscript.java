@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 
 /**
  * What a command prints, as somebody at a terminal sees it. A line with {@code $} is typed, and may be {@code usher},
- * {@code sleep 5m}, {@code register-gateways}, {@code call-drivers [FAILURE]}, or {@code cat > FILE <<END} followed by
- * the lines of the file; the output of usher may go to a file, too, and {@code ^C} interrupts it. Below are its output,
- * indented, its standard error, after {@code !}, and its exit code if that is not 0. Files are in {@code /example}.
- * Lines with {@code #} are comments.
+ * {@code sleep 5m}, {@code sign-in USER}, {@code register-gateways}, {@code call-drivers [FAILURE]}, or {@code cat >
+ * FILE <<END} followed by the lines of the file; the output of usher may go to a file, too, and {@code ^C} interrupts
+ * it. Below are its output, indented, its standard error, after {@code !}, and its exit code if that is not 0. Files
+ * are in {@code /example}. Lines with {@code #} are comments.
  */
 record CommandTranscript(Path file, List<Step> steps) {
 

@@ -2,9 +2,14 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.ReportLogon;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
@@ -60,7 +65,7 @@ class CommandTranscriptTest {
     @MethodSource("transcripts")
     void printsWhatIsWritten(CommandTranscript transcript) throws IOException {
         List<String> found = new ArrayList<>();
-        try (SampleBroker broker = new SampleBroker()) {
+        try (SampleBroker broker = brokerFor(transcript)) {
             for (Step step : transcript.steps()) {
                 found.addAll(step.lines());
                 found.addAll(carryOut(step, broker));
@@ -93,7 +98,7 @@ class CommandTranscriptTest {
         terminal = new ChangeSummaryTest.ConfirmingTerminal();
         String command = "usher " + transcript.toString().replace(".txt", "").replace('-', ' ') + " ";
         List<String> found = new ArrayList<>();
-        try (SampleBroker broker = new SampleBroker()) {
+        try (SampleBroker broker = brokerFor(transcript)) {
             for (Step step : transcript.steps()) {
                 // As a person types it: without a format for programs.
                 String typed = step.lines().get(0).replaceAll(" -o (name|json|yaml)", "");
@@ -105,6 +110,11 @@ class CommandTranscriptTest {
         }
 
         assertThat(found).anyMatch(line -> line.matches("  ([A-Z][a-z]+ed|Set|Reset) .+\\."));
+    }
+
+    private static SampleBroker brokerFor(CommandTranscript transcript) throws IOException {
+        boolean upgrades = transcript.toString().equals("site-upgrade.txt");
+        return new SampleBroker(upgrades ? FeatureLevel.FLOOR : FeatureLevel.highest());
     }
 
     private List<String> carryOut(Step step, SampleBroker broker) throws IOException {
@@ -123,6 +133,13 @@ class CommandTranscriptTest {
         }
         if (words.get(0).equals("register-gateways")) {
             SampleGateways.register(broker);
+            return List.of("");
+        }
+        if (words.get(0).equals("sign-in")) {
+            UserName user = new UserName(words.get(1));
+            broker.commit(new CreateSignIn(
+                    "a".repeat(64),
+                    new SignInClaims(user, List.of(), SignInMethod.DIRECTORY, "", List.of(), List.of())));
             return List.of("");
         }
         if (words.get(0).equals("report-unreachable")) {

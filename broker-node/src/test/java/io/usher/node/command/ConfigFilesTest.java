@@ -2,9 +2,7 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.Branding;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.node.api.SampleConfig;
 import io.usher.node.cli.ExitCode;
@@ -50,7 +48,7 @@ class ConfigFilesTest {
     private final SampleBroker site;
 
     ConfigFilesTest() throws IOException {
-        site = SettingsRoundTripTest.upgraded();
+        site = new SampleBroker();
     }
 
     @BeforeEach
@@ -130,7 +128,7 @@ class ConfigFilesTest {
     @Test
     void aCopyLeavesOutWhatNeedsASecret() throws IOException {
         done(apply(site, SETTINGS));
-        try (SampleBroker other = SettingsRoundTripTest.upgraded()) {
+        try (SampleBroker other = new SampleBroker()) {
             assertThat(copyTo(other)).contains("it needs the secret sign-in.directory.password");
             assertThat(keys(other)).containsExactly("windows.domain");
             assertThat(other.view().branding().title()).isEqualTo("Example");
@@ -146,26 +144,12 @@ class ConfigFilesTest {
         Files.writeString(folder.resolve("url"), "https://127.0.0.1:9/hook");
         Files.writeString(folder.resolve("headers"), "Authorization: Bearer X");
         done(apply(site, "config: {webhook: {url-file: url}}"));
-        try (SampleBroker other = SettingsRoundTripTest.upgraded()) {
+        try (SampleBroker other = new SampleBroker()) {
             done(apply(other, "config: {webhook: {url-file: url, headers-file: headers}}"));
 
             copyTo(other);
 
             assertThat(keys(other)).containsExactly("webhook.headers", "webhook.url");
-        }
-    }
-
-    @Test
-    void aSiteOfALowerLevelGetsWhatItCanHold() throws IOException {
-        done(apply(site, SETTINGS));
-        try (SampleBroker old = new SampleBroker()) {
-            assertThat(copyTo(old)).contains("it needs feature level 4", "it needs feature level 5");
-
-            old.commit(new RaiseFeatureLevel(FeatureLevel.SECURITY));
-            assertThat(apply(old, SETTINGS).err()).contains("nothing was changed", "needs feature level 5");
-            assertThat(old.view().branding()).isEqualTo(Branding.NONE);
-            copyTo(old);
-            assertThat(old.view().branding().title()).isEqualTo("Example");
         }
     }
 

@@ -78,7 +78,6 @@ class ConsoleCommandsTest {
 
     private SampleBroker prepared() throws IOException {
         SampleBroker broker = new SampleBroker();
-        usher(broker, "site upgrade --yes".split(" "));
         usher(
                 broker,
                 "resource create locked --pool=office --folder=writing --display-name=Locked --default-rule=deny"

@@ -15,7 +15,6 @@ class CredentialExpiryTest {
     @Test
     void warnsThirtyDaysAheadUntilTheCredentialIsRotated(@TempDir Path folder) throws IOException {
         try (SampleBroker broker = new SampleBroker()) {
-            usher(broker, "site upgrade --yes");
             usher(broker, "credential create siem --role reporter --out " + folder);
             broker.sleep(Duration.ofDays(334));
             assertThat(usher(broker, "cluster status")).doesNotContain("siem");

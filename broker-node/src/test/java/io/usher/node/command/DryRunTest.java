@@ -7,14 +7,8 @@ import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.Status;
-import io.grpc.health.v1.HealthCheckRequest;
-import io.grpc.health.v1.HealthCheckResponse;
-import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.command.FakeBroker.Asked;
-import io.usher.proto.v1.BrokerStatus;
-import io.usher.proto.v1.CancelQueueEntryResponse;
 import io.usher.proto.v1.GetAuthorityStatusResponse;
 import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.proto.v1.GetHostResponse;
@@ -44,7 +38,7 @@ class DryRunTest {
 
     @Test
     void everyChangeThatCanBeTriedHasACommandForItAndIsNeverMeant() {
-        supports(2);
+        broker.answer("GetBrokerStatus", GetBrokerStatusResponse.getDefaultInstance());
         Set<String> methods = methodsWithField();
         methods.forEach(method -> broker.refuse(method, Code.NOT_FOUND, "POOL_NOT_FOUND", "asked"));
 
@@ -69,63 +63,6 @@ class DryRunTest {
         assertThat(tried).allMatch(asked ->
                 (boolean) asked.request().getField(Objects.requireNonNull(validateOnly(asked.request()))));
         assertThat(Set.copyOf(tried.stream().map(Asked::method).toList())).isEqualTo(methods);
-    }
-
-    @Test
-    void asksNoBrokerThatWouldCarryItOut() {
-        supports(0);
-
-        Run run = Run.against(broker, "pool", "delete", "lab", "--dry-run");
-
-        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.err())
-                .contains(
-                        "cannot delete pools/lab",
-                        "version 0.1.0 does not support a dry run of this command",
-                        "usher cluster status")
-                .doesNotContain("Nothing was changed");
-        assertThat(broker.asked()).extracting(Asked::method).containsExactly("GetBrokerStatus");
-    }
-
-    @Test
-    void whoeverMayNotSeeTheVersionMayTryWhatTheyMayDo() {
-        broker.refuse("GetBrokerStatus", Code.PERMISSION_DENIED, "PERMISSION_DENIED", "needs another role")
-                .answer("Check", HealthCheckResponse.getDefaultInstance())
-                .answer("CancelQueueEntry", CancelQueueEntryResponse.getDefaultInstance());
-
-        Run run = Run.against(broker, "queue", "cancel", "q-33-0", "--dry-run");
-
-        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.DONE);
-        assertThat(broker.asked())
-                .extracting(Asked::request)
-                .contains(HealthCheckRequest.newBuilder()
-                        .setService("validate-only")
-                        .build());
-    }
-
-    @Test
-    void whoeverMayNotSeeTheVersionCancelsNothingOnABrokerThatWouldDoIt() {
-        broker.refuse("GetBrokerStatus", Code.PERMISSION_DENIED, "PERMISSION_DENIED", "needs another role").stream(
-                "Check",
-                Message.class,
-                (asked, observer) -> observer.onError(
-                        Status.NOT_FOUND.withDescription("unknown service").asRuntimeException()));
-
-        Run run = Run.against(broker, "queue", "cancel", "q-33-0", "--dry-run");
-
-        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.err())
-                .contains("its version does not support a dry run of this command")
-                .doesNotContain("role");
-        assertThat(broker.asked()).extracting(Asked::method).containsExactly("GetBrokerStatus", "Check");
-    }
-
-    private void supports(int level) {
-        broker.answer(
-                "GetBrokerStatus",
-                GetBrokerStatusResponse.newBuilder()
-                        .setStatus(BrokerStatus.newBuilder().setVersion("0.1.0").setHighestFeatureLevel(level))
-                        .build());
     }
 
     private static Set<String> changes() {

@@ -3,12 +3,10 @@ package io.usher.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.AssignSession;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
@@ -61,7 +59,6 @@ class LaunchOutputTest {
 
     @BeforeEach
     void publish() {
-        broker.commit(new RaiseFeatureLevel(FeatureLevel.LAUNCHES));
         run("pool create apps --one-session-per-user false");
         run("resource create ledger --kind application --command-line ledgr --pool apps");
         register(new HostCapabilities(true, true, Optional.empty()));

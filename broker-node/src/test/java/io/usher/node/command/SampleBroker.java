@@ -106,9 +106,14 @@ final class SampleBroker implements AutoCloseable {
 
     /** With the sample site. */
     SampleBroker() throws IOException {
+        this(FeatureLevel.highest());
+    }
+
+    /** With the sample site, whose upgrade may be unfinished. */
+    SampleBroker(FeatureLevel level) throws IOException {
         this(StateImage.EMPTY);
         broker.elapse(Duration.between(Instant.ofEpochMilli(broker.now().epochMillis()), Run.NOW));
-        SampleSite.found(this::commit, this::view);
+        SampleSite.found(this::commit, this::view, level);
     }
 
     /** With the site of a state. */

@@ -2,6 +2,7 @@ package io.usher.node.command;
 
 import io.usher.core.PolicyReplay;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.ClusterGrpc;
 import io.usher.node.api.backup.BackupStatuses;
@@ -121,7 +122,7 @@ public final class SampleGroup implements LocalReplica, OtherBrokers {
                 .setCommitIndex(isBehind ? 88 : 90)
                 .setAppliedIndex(isBehind ? 88 : 90)
                 .setVersion("0.2.0")
-                .setHighestFeatureLevel(2)
+                .setHighestFeatureLevel(FeatureLevel.highest().value())
                 .build());
     }
 }

@@ -11,6 +11,7 @@ import io.usher.core.command.FoundSite;
 import io.usher.core.command.GrantRole;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterBroker;
@@ -19,6 +20,7 @@ import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.BindingOwner;
@@ -74,17 +76,18 @@ final class SampleSite {
     }
 
     /** Sends the commands that make the site. */
-    static void found(Consumer<Command> broker, Supplier<BrokerView> view) {
+    static void found(Consumer<Command> broker, Supplier<BrokerView> view, FeatureLevel level) {
         SampleSite site = new SampleSite(broker, view);
-        site.found();
+        site.found(level);
         site.publish();
         site.openHosts();
         site.letUsersIn();
         site.lose("l2");
     }
 
-    private void found() {
+    private void found(FeatureLevel level) {
         broker.accept(new FoundSite(new SiteId("bremen"), "Bremen", SiteSettings.DEFAULTS));
+        broker.accept(new RaiseFeatureLevel(level));
         for (String id : List.of("b1", "b2", "b3")) {
             broker.accept(new RegisterBroker(new BrokerId(id), id + ".example:7400", "", "0.2.0"));
         }
@@ -147,14 +150,13 @@ final class SampleSite {
     }
 
     private void openHosts() {
-        for (String id : List.of("h1", "h2")) {
-            register(id, "office");
-            report(id, id.equals("h1") ? 350 : 120);
-        }
+        register("h1", "office");
+        register("h2", "office");
+        report(load("h1", 350), load("h2", 120));
         register("l1", "lab");
-        report("l1", 500);
+        report(load("l1", 500));
         register("d1", "desks");
-        report("d1", 0);
+        report(load("d1", 0));
         broker.accept(new CreateBinding(
                 new PoolId("desks"), new HostId("d1"), new BindingOwner(DedicationMode.USER, "anna")));
     }
@@ -164,15 +166,19 @@ final class SampleSite {
                 new HostId(id), new PoolId(pool), "agent-" + id, id + ".example:3389", HostSettings.DEFAULTS));
     }
 
-    private void report(String id, int cpuPermille) {
+    private void report(HostLoad... loads) {
+        broker.accept(new ReportLoads(List.of(loads)));
+    }
+
+    private HostLoad load(String id, int cpuPermille) {
         Host host = host(id);
-        broker.accept(new ReportLoads(List.of(new HostLoad(
+        return new HostLoad(
                 host.id(),
                 host.incarnation(),
                 cpuPermille,
                 6L << 30,
                 16L << 30,
-                view.get().applied()))));
+                view.get().applied());
     }
 
     private Host host(String id) {

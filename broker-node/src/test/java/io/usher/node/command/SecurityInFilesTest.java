@@ -2,7 +2,6 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SecuritySettings;
 import java.io.IOException;
@@ -25,7 +24,7 @@ class SecurityInFilesTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6})
+    @ValueSource(ints = {6, 7})
     void aRebuiltSiteRequiresTheSecondFactorToo(int level) throws IOException {
         try (SampleBroker first = at(level);
                 SampleBroker applied = at(level);
@@ -42,7 +41,7 @@ class SecurityInFilesTest {
     }
 
     @Test
-    void aFileOrCopyOfAnEarlierReleaseLeavesThemAlone() throws IOException {
+    void aFileOrCopyWithoutThemLeavesThemAlone() throws IOException {
         try (SampleBroker broker = at(6)) {
             succeeds(broker, PROTECTED);
             SecuritySettings before = security(broker);
@@ -74,7 +73,7 @@ class SecurityInFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6})
+    @ValueSource(ints = {6, 7})
     void aRefusedValueChangesNothing(int level) throws IOException {
         try (SampleBroker broker = at(level)) {
             Run run = run(broker, apply("pools: {new: {}}\nsecurity: {sign-in-lifetime: 1m}"));
@@ -84,22 +83,8 @@ class SecurityInFilesTest {
         }
     }
 
-    @Test
-    void aCopySaysThatASiteIsTooOldForThem() throws IOException {
-        try (SampleBroker first = at(6);
-                SampleBroker old = at(4)) {
-            succeeds(first, PROTECTED + " --close-tunnels");
-
-            assertThat(succeeds(old, "site copy-settings --from " + first.address())
-                            .out())
-                    .containsPattern("securitySettings .* it needs feature level 5");
-        }
-    }
-
     private static SampleBroker at(int level) throws IOException {
-        SampleBroker broker = new SampleBroker();
-        broker.commit(new RaiseFeatureLevel(new FeatureLevel(level)));
-        return broker;
+        return new SampleBroker(new FeatureLevel(level));
     }
 
     private static SecuritySettings security(SampleBroker broker) {

@@ -53,7 +53,7 @@ class SettingDeclarationsTest {
     @Test
     void theBrokersAcceptTheDeclaredRangesAndNoMore() throws IOException {
         SoftAssertions softly = new SoftAssertions();
-        try (SampleBroker broker = SettingsRoundTripTest.upgraded();
+        try (SampleBroker broker = new SampleBroker();
                 SiteChanges site = new SiteChanges(broker)) {
             for (Message object : OBJECTS) {
                 for (SettingKey key : SettingKey.of(object.getDescriptorForType())) {
@@ -78,7 +78,7 @@ class SettingDeclarationsTest {
 
     @Test
     void newObjectsHaveTheDeclaredDefaults() throws IOException {
-        try (SampleBroker broker = SettingsRoundTripTest.upgraded();
+        try (SampleBroker broker = new SampleBroker();
                 SiteChanges changes = new SiteChanges(broker)) {
             SiteServiceGrpc.SiteServiceBlockingStub site = SiteServiceGrpc.newBlockingStub(changes.channel());
             Resource desktop = Resource.newBuilder()

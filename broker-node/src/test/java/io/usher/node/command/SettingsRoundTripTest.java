@@ -2,8 +2,6 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +32,8 @@ class SettingsRoundTripTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void anExportChangesNothingAndRecreatesTheSettings(long seed) throws IOException {
-        try (SampleBroker first = upgraded();
-                SampleBroker second = upgraded()) {
+        try (SampleBroker first = new SampleBroker();
+                SampleBroker second = new SampleBroker()) {
             fill(first, seed);
             List<String> formats = seed % 2 == 0 ? List.of("yaml", "json") : List.of("json", "yaml");
             Path file = folder.resolve("site");
@@ -54,9 +52,9 @@ class SettingsRoundTripTest {
 
     @Test
     void everyWritableFieldIsExportedAndCopiedOrListedInTheManual() throws Exception {
-        try (SampleBroker first = upgraded();
-                SampleBroker applied = upgraded();
-                SampleBroker copied = upgraded()) {
+        try (SampleBroker first = new SampleBroker();
+                SampleBroker applied = new SampleBroker();
+                SampleBroker copied = new SampleBroker()) {
             Set<String> changed = fill(first, 0);
 
             Path file = Files.writeString(folder.resolve("site"), usher(first, 0, "export"));
@@ -78,12 +76,6 @@ class SettingsRoundTripTest {
             site.fill();
             return site.changed();
         }
-    }
-
-    static SampleBroker upgraded() throws IOException {
-        SampleBroker broker = new SampleBroker();
-        broker.commit(new RaiseFeatureLevel(FeatureLevel.highest()));
-        return broker;
     }
 
     private static String usher(SampleBroker broker, long seed, String... arguments) {

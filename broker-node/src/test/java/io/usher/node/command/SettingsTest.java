@@ -6,15 +6,13 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.rpc.Code;
 import io.usher.node.cli.ExitCode;
-import io.usher.proto.v1.BrokerStatus;
-import io.usher.proto.v1.CreateFolderRequest;
-import io.usher.proto.v1.CreateFolderResponse;
-import io.usher.proto.v1.CreatePoolRequest;
-import io.usher.proto.v1.CreatePoolResponse;
-import io.usher.proto.v1.CreateResourceRequest;
-import io.usher.proto.v1.CreateResourceResponse;
+import io.usher.proto.v1.Branding;
+import io.usher.proto.v1.ChangeSettingsRequest;
+import io.usher.proto.v1.ChangeSettingsResponse;
 import io.usher.proto.v1.Folder;
-import io.usher.proto.v1.GetBrokerStatusResponse;
+import io.usher.proto.v1.GetBrandingResponse;
+import io.usher.proto.v1.GetSecuritySettingsResponse;
+import io.usher.proto.v1.GetSiteConfigResponse;
 import io.usher.proto.v1.GetSiteResponse;
 import io.usher.proto.v1.ListFoldersResponse;
 import io.usher.proto.v1.ListNotificationRulesResponse;
@@ -27,9 +25,8 @@ import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleGrant;
 import io.usher.proto.v1.Schedule;
+import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.Site;
-import io.usher.proto.v1.UpdatePoolRequest;
-import io.usher.proto.v1.UpdatePoolResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,15 +80,7 @@ class SettingsTest {
                                 .setName("schedules/once")
                                 .setStartTime(Timestamp.newBuilder().setSeconds(1)))
                         .build());
-        to.answer(
-                "GetBrokerStatus",
-                GetBrokerStatusResponse.newBuilder()
-                        .setStatus(BrokerStatus.newBuilder().setHighestFeatureLevel(2))
-                        .build());
-        to.answer("CreateFolder", CreateFolderResponse.getDefaultInstance());
-        to.answer("CreatePool", CreatePoolResponse.getDefaultInstance());
-        to.answer("UpdatePool", UpdatePoolResponse.getDefaultInstance());
-        to.answer("CreateResource", CreateResourceResponse.getDefaultInstance());
+        to.answer("ChangeSettings", ChangeSettingsResponse.getDefaultInstance());
         to.answer("GetSite", site("branch", "Branch", 5));
         to.answer(
                 "ListPools",
@@ -148,79 +137,40 @@ class SettingsTest {
     }
 
     @Test
-    void saysHowFarItCameWhenTheSiteRefusesWhatItWouldHaveTaken() {
-        to.stream("CreatePool", CreatePoolRequest.class, (request, observer) -> {
-            if (request.getValidateOnly()) {
-                observer.onNext(CreatePoolResponse.getDefaultInstance());
-                observer.onCompleted();
-            } else {
-                observer.onError(FakeBroker.refusal(Code.RESOURCE_EXHAUSTED, "TOO_MANY", "there are enough pools"));
-            }
-        });
-
+    void sendsAllChangesInOneRequest() {
         Run run = copy("--request-id", "run");
 
-        assertThat(run.code()).isEqualTo(ExitCode.NO_ROOM);
-        assertThat(run.err()).contains("there are enough pools");
-        assertThat(run.out()
-                        .lines()
-                        .map(line -> line.strip().replaceAll("( +-)*$", "").replaceAll(" {2,}-? *", " | ")))
-                .contains(
-                        "folders/a | create | done",
-                        "pools/office | update | user_session_limit | done",
-                        "pools/spare | create | failed",
-                        "resources/desk | create | not-tried");
-        assertThat(requests(CreateFolderRequest.class))
-                .extracting(CreateFolderRequest::getFolderId)
+        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.DONE);
+        assertThat(run.out()).doesNotContain("not-tried", "failed");
+        assertThat(written()).hasSize(1);
+        ChangeSettingsRequest sent = (ChangeSettingsRequest) written().get(0).request();
+        assertThat(sent.getRequestId()).isEqualTo("run");
+        assertThat(sent.getChangesList().subList(0, 2))
+                .extracting(change -> change.getCreateFolder().getFolderId())
                 .containsExactly("z", "a");
-        UpdatePoolRequest update = requests(UpdatePoolRequest.class).get(0);
-        assertThat(update.getPool().getEtag()).isEqualTo("31-0");
-        assertThat(update.getPool().getHostCount()).isZero();
-        // The same run under the same id asks for the same once more.
-        copy("--request-id", "run");
-        assertThat(requests(CreatePoolRequest.class))
-                .extracting(CreatePoolRequest::getRequestId)
-                .hasSize(2)
-                .containsOnly(requests(CreatePoolRequest.class).get(0).getRequestId());
-        assertThat(requests(CreatePoolRequest.class).get(0).getRequestId()).isNotEqualTo(update.getRequestId());
+        Pool updated = sent.getChanges(2).getUpdatePool().getPool();
+        assertThat(updated.getEtag()).isEqualTo("31-0");
+        assertThat(updated.getHostCount()).isZero();
     }
 
     @Test
-    void changesNothingWhereTheSiteRefusesOneOfTheObjects() {
+    void namesTheObjectThatTheSiteRefuses() {
         to.stream(
-                "CreateResource",
+                "ChangeSettings",
                 Message.class,
-                (request, observer) -> observer.onError(
-                        FakeBroker.refusal(Code.INVALID_ARGUMENT, "INVALID_REQUEST", "desk is no good name")));
+                (request, observer) -> observer.onError(FakeBroker.refusal(
+                        Code.RESOURCE_EXHAUSTED, "TOO_MANY", "there are enough pools", Map.of("change", "3"))));
 
         Run run = copy();
 
-        assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).startsWith("error: cannot create resources/desk; desk is no good name");
-        assertThat(run.out()).contains("not-tried").contains("failed").doesNotContain("done");
+        assertThat(run.code()).isEqualTo(ExitCode.NO_ROOM);
+        assertThat(run.err()).contains("nothing was changed", "pools/spare: there are enough pools");
+        assertThat(run.out()).contains("not-tried", "failed").doesNotContain("done");
+
         Run tried = copy("--dry-run");
         assertThat(tried.code()).isEqualTo(run.code());
         assertThat(tried.out()).isEqualTo(run.out());
         assertThat(tried.err()).isEqualTo(run.err());
-        assertThat(written()).isEmpty();
-    }
-
-    @Test
-    void missesNothingThatItMakesBefore() {
-        to.stream("CreateResource", CreateResourceRequest.class, (request, observer) -> {
-            if (request.getValidateOnly()) {
-                observer.onError(FakeBroker.refusal(
-                        Code.NOT_FOUND, "POOL_NOT_FOUND", "pool spare does not exist", Map.of("pool", "spare")));
-            } else {
-                observer.onNext(CreateResourceResponse.getDefaultInstance());
-                observer.onCompleted();
-            }
-        });
-
-        Run run = copy();
-
-        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.DONE);
-        assertThat(run.out()).doesNotContain("not-tried", "failed");
     }
 
     @Test
@@ -324,8 +274,6 @@ class SettingsTest {
         return to.asked().stream()
                 .filter(asked ->
                         !asked.method().startsWith("List") && !asked.method().startsWith("Get"))
-                // These sites are of an earlier release, which does not know the call.
-                .filter(asked -> !asked.method().equals("ChangeSettings"))
                 .filter(asked -> !isTried(asked.request()))
                 .toList();
     }
@@ -334,16 +282,18 @@ class SettingsTest {
         return (boolean) request.getField(request.getDescriptorForType().findFieldByName("validate_only"));
     }
 
-    private <Q extends Message> List<Q> requests(Class<Q> type) {
-        return to.asked().stream()
-                .map(FakeBroker.Asked::request)
-                .filter(type::isInstance)
-                .filter(request -> !isTried(request))
-                .map(type::cast)
-                .toList();
-    }
-
     private static void answerWithNothing(FakeBroker broker) {
+        broker.answer("GetSiteConfig", GetSiteConfigResponse.getDefaultInstance());
+        broker.answer(
+                "GetBranding",
+                GetBrandingResponse.newBuilder()
+                        .setBranding(Branding.newBuilder().setName("branding"))
+                        .build());
+        broker.answer(
+                "GetSecuritySettings",
+                GetSecuritySettingsResponse.newBuilder()
+                        .setSecuritySettings(SecuritySettings.newBuilder().setName("securitySettings"))
+                        .build());
         broker.answer("ListFolders", ListFoldersResponse.getDefaultInstance());
         broker.answer("ListPools", ListPoolsResponse.getDefaultInstance());
         broker.answer("ListResources", ListResourcesResponse.getDefaultInstance());

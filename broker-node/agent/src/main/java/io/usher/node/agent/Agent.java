@@ -263,10 +263,7 @@ public final class Agent implements AutoCloseable {
         }
         redemptions.decideAboutEarlyTickets();
         brokers.succeeded();
-        // Brokers of the previous release announce no other brokers.
-        if (registered.hasBrokers()) {
-            brokers.learn(registered.getBrokers());
-        }
+        brokers.learn(registered.getBrokers());
         presence.name(SiteNames.of(registered));
         pings.setInterval(registered.getPingInterval());
         registeredAt = heardAt;

@@ -53,11 +53,11 @@ final class NameCheck {
                     .filter(other -> !areOfTwoDomains(names.user(other), names.user(name)))
                     .forEach(other -> tell("has user '" + name + "' where brokers send '" + other
                             + "', and the site treats them as two users: configure the user domains, see 'usher"
-                            + " site update --help'"));
+                            + " site config get site'"));
             String other = known.putIfAbsent(names.user(name), name);
             if (other != null && areOfTwoDomains(other, name)) {
                 tell("has users '" + other + "' and '" + name + "', and the site treats them as one user: if they"
-                        + " are different users, run 'usher site update --user-domains keep'");
+                        + " are different users, run 'usher site config set site.user-domains=keep'");
             }
         }
     }

@@ -10,10 +10,7 @@ final class SiteNames {
 
     private SiteNames() {}
 
-    /**
-     * Reads the rule from the answer to a registration. Brokers of earlier releases, and those of a site whose feature
-     * level was not raised yet, send none.
-     */
+    /** Reads the rule from the answer to a registration. Without one, no two names are taken for the same user. */
     static NameForm of(ConnectResponse.Registered registered) {
         return registered.hasUserNames() ? of(registered.getUserNames()) : NameForm.TO_THE_LETTER;
     }

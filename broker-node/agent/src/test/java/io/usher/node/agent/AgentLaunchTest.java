@@ -269,7 +269,7 @@ class AgentLaunchTest {
     }
 
     @Test
-    void keepsASessionInWhichAnOlderGatewayStartedTheCommandOfTheSite() {
+    void keepsASessionInWhichTheClientStartedTheCommandOfTheSite() {
         admit(100, application("editor"));
         startSession(fixture.now(), Optional.of("run editor"));
         awaitObservation();

@@ -62,7 +62,7 @@ class OrdersTest {
                 .containsExactly("the session has not ended within 5 minutes; an application may be waiting for user"
                         + " input");
 
-        // Brokers of the first release let the order stand.
+        // The order may come again before the report has arrived.
         orders.carryOut(List.of(LOG_OFF), reported::add);
         assertThat(asked).hasSize(3);
     }

@@ -179,7 +179,7 @@ public final class CertificateRenewal {
                 return ask(broker, credentials, request, time);
             } catch (StatusRuntimeException e) {
                 failures.append("; broker ").append(broker).append(": ").append(EnrollmentClient.reason(e.getStatus()));
-                // The next broker is asked all the same: in a rolling upgrade it may be a newer one.
+                // The next broker is asked all the same: a refusal can be this broker's alone.
                 if (REFUSALS.contains(e.getStatus().getCode())) {
                     refusal = Optional.of(e.getStatus());
                 }

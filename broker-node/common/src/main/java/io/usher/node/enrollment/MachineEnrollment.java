@@ -125,7 +125,7 @@ public record MachineEnrollment(JoinTokenText token, TlsDirectory directory) {
         return false;
     }
 
-    /** Whether the machine last joined with another token. Earlier releases did not note the token. */
+    /** Whether the machine last joined with another token. False if its directory has no note of a token. */
     public boolean hasNewToken() throws IOException {
         return noted().filter(line -> !line.endsWith(tokenSha256())).isPresent();
     }

@@ -95,7 +95,7 @@ public final class RotationFollower {
         try {
             asked = ask();
         } catch (IOException | RuntimeException e) {
-            // Also with brokers of an earlier release. The program reports by itself that it has no broker.
+            // The program reports by itself that it has no broker.
             LOG.debug("cannot ask whether the site rotates its CA", e);
             return PAUSE;
         }

@@ -58,7 +58,7 @@ public final class PortalCertificate {
         KeyPair signing = OwnKeys.in(directory.portalAuthorityKey());
         KeyPair own = OwnKeys.in(directory.portalKey());
         Optional<X509Certificate> present = lasting(directory.portalAuthority(), signing, now);
-        // An earlier release permitted all names. Browsers trust that CA, so only an administrator replaces it.
+        // A CA on disk may permit all names. Browsers trust it, so only an administrator replaces it.
         List<String> certified = present.isPresent() && has(present.get(), constraints(names)) ? names : safeNames();
         Extension constraints = constraints(certified);
         Optional<X509Certificate> kept = present.filter(old -> has(old, constraints));
@@ -86,7 +86,7 @@ public final class PortalCertificate {
     }
 
     /**
-     * Whether the CA in use is from an earlier release and permits {@link #singleLabels()}.
+     * Whether the CA in use was stored without name constraints, and so permits {@link #singleLabels()}.
      *
      * @throws IOException when it cannot be read
      */

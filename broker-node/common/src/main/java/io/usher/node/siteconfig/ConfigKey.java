@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param option its key, type, default and help
  * @param boundKeys for a secret, the keys that cannot change unless it is given again
- * @param normalizer turns a typed value into the one that is stored, which machines of earlier releases can read too
+ * @param normalizer turns a typed value into the one that is stored
  */
 public record ConfigKey<T>(
         Option<T> option, Field field, boolean isSecret, List<String> boundKeys, UnaryOperator<String> normalizer) {

@@ -3,7 +3,6 @@ package io.usher.node.gateway;
 import com.google.common.base.Throwables;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.util.Durations;
-import io.grpc.Status;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -117,13 +116,10 @@ public final class LogonReports {
     private CompletionStage<ReportLogonResponse> send(ReportLogonRequest request) {
         return brokers.callAsync(HostHealthServiceGrpc.getReportLogonMethod(), request)
                 .exceptionally(cause -> {
-                    // Brokers of earlier releases do not know the call.
-                    if (Status.fromThrowable(cause).getCode() != Status.Code.UNIMPLEMENTED) {
-                        LOG.warn(
-                                "could not report the logon of session={}: {}",
-                                request.getSession(),
-                                CallFailures.message(cause));
-                    }
+                    LOG.warn(
+                            "could not report the logon of session={}: {}",
+                            request.getSession(),
+                            CallFailures.message(cause));
                     return ReportLogonResponse.getDefaultInstance();
                 });
     }

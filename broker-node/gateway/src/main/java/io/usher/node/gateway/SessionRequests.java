@@ -56,7 +56,6 @@ public final class SessionRequests {
                         brokers.timeout().dividedBy(LOOKS))
                 .thenApply(response -> known(response.getSessionsList()))
                 .exceptionally(cause -> {
-                    // Brokers of the previous release do not answer this query of gateways.
                     LOG.debug("could not query the brokers for existing sessions", cause);
                     return TruncatedNames.Known.NOBODY;
                 });

@@ -77,10 +77,7 @@ final class SessionLaunches {
         }
     }
 
-    /**
-     * xrdp 0.9.21 cannot be told to ignore the program that a client names. Gateways of the previous release name the
-     * site's own command, which is harmless.
-     */
+    /** xrdp 0.9.21 cannot be told to ignore the program that a client names. The site's own command is harmless. */
     private void checkAlternateShell(Pending launch, String program) {
         if (!program.equals(launch.launch().getCommandLine())) {
             fail(launch, "the RDP client requested its own program (alternate shell), so the session was ended");

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogonAnswers {
 
-    /** Gateways recognize a dead RDP server by this text, which agents of earlier releases send too. */
+    /** Gateways recognize a dead RDP server by this text. */
     public static final String NO_CERTIFICATE = "its session host presents no certificate";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogonAnswers.class);

@@ -69,8 +69,7 @@ public final class OneTimePasswords {
     /**
      * Returns the password for a launch; empty if the session host would not check it.
      *
-     * @param launch gets the same password until that expires; empty if the portal or the broker is of an earlier
-     *     release
+     * @param launch gets the same password until that expires
      */
     synchronized Optional<String> create(String account, String launch) throws IOException {
         if (!isChecked()) {
@@ -84,7 +83,7 @@ public final class OneTimePasswords {
                 .filter(earlier -> earlier.account().equals(account))
                 .toList();
         for (Issued earlier : own) {
-            if (!launch.isEmpty() && earlier.launchHash().equals(hash(launch))) {
+            if (earlier.launchHash().equals(hash(launch))) {
                 return Optional.of(earlier.password());
             }
         }

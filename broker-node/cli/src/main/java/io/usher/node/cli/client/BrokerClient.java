@@ -66,9 +66,7 @@ public final class BrokerClient implements AutoCloseable {
         Q identified = settings.requestId()
                 .map(id -> RequestFields.withRequestId(request, id))
                 .orElse(request);
-        return settings.isDryRun()
-                ? client.call(method, RequestFields.asDryRun(identified), timeout, new DryRunCheck())
-                : client.call(method, identified, timeout);
+        return client.call(method, settings.isDryRun() ? RequestFields.asDryRun(identified) : identified, timeout);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.usher.node.cli.host;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.Structs;
 import com.google.protobuf.util.Values;
-import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
@@ -162,21 +161,13 @@ final class HostCheckCommand extends ReadCommand {
                 .build();
     }
 
-    /** Brokers of earlier releases have no configuration. */
     private WindowsDomain siteDomain(BrokerClient broker) {
         GetSiteConfigRequest request =
                 GetSiteConfigRequest.newBuilder().setConsistency(consistency()).build();
-        try {
-            var site = broker.call(SiteConfigServiceGrpc.getGetSiteConfigMethod(), request);
-            return WindowsSection.domain(new ConfigValues(site.getConfig().getSectionsList().stream()
-                    .flatMap(section -> section.getSettingsList().stream())
-                    .collect(Collectors.toMap(SiteConfigSetting::getKey, SiteConfigSetting::getValuesList))));
-        } catch (CallFailedException e) {
-            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-                return WindowsDomain.NONE;
-            }
-            throw e;
-        }
+        var site = broker.call(SiteConfigServiceGrpc.getGetSiteConfigMethod(), request);
+        return WindowsSection.domain(new ConfigValues(site.getConfig().getSectionsList().stream()
+                .flatMap(section -> section.getSettingsList().stream())
+                .collect(Collectors.toMap(SiteConfigSetting::getKey, SiteConfigSetting::getValuesList))));
     }
 
     private WindowsDomain windowsDomain() {

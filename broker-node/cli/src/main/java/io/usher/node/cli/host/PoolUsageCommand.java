@@ -53,7 +53,7 @@ final class PoolUsageCommand extends ReadCommand {
                         .build());
         printer.list(response, response.getHoursList(), HOURS);
         if (response.getHoursCount() == 0 && printer.isForPeople()) {
-            printNote("No usage is recorded yet: recording needs a host and feature level 3");
+            printNote("No usage is recorded yet: recording needs a host");
         }
         return ExitCode.DONE;
     }

@@ -3,8 +3,6 @@ package io.usher.node.cli.login;
 import com.google.common.net.HostAndPort;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
-import io.grpc.Status;
-import io.usher.client.CallFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
@@ -24,7 +22,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -76,23 +73,10 @@ public final class ConsoleCommand extends ClientCommand {
         return ExitCode.DONE;
     }
 
-    /** Brokers of earlier releases send only the portal URL. */
     static Optional<String> portalOfSite(BrokerClient broker) {
-        try {
-            GetSecuritySettingsResponse response = broker.call(
-                    SiteServiceGrpc.getGetSecuritySettingsMethod(), GetSecuritySettingsRequest.getDefaultInstance());
-            return Stream.of(
-                            response.getEffectivePortalUrl(),
-                            response.getSecuritySettings().getPortalUrl())
-                    .filter(known -> !known.isEmpty())
-                    .findFirst();
-        } catch (CallFailedException e) {
-            if (e.details().decisive().code() == Status.Code.UNIMPLEMENTED) {
-                // A broker of an earlier release.
-                return Optional.empty();
-            }
-            throw e;
-        }
+        GetSecuritySettingsResponse response = broker.call(
+                SiteServiceGrpc.getGetSecuritySettingsMethod(), GetSecuritySettingsRequest.getDefaultInstance());
+        return Optional.of(response.getEffectivePortalUrl()).filter(url -> !url.isEmpty());
     }
 
     /** By the address that the broker advertises: the one that was called may be a socket or loopback. */

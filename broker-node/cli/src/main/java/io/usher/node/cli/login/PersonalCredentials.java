@@ -1,6 +1,5 @@
 package io.usher.node.cli.login;
 
-import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.Wording;
@@ -40,9 +39,8 @@ record PersonalCredentials(BrokerClient broker, String user) {
                     .map(Credential::getName)
                     .toList();
         } catch (CallFailedException e) {
-            // Brokers of earlier releases, and sites with another CA, have none.
-            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED
-                    || e.reason().equals(Optional.of("ENROLLMENT_NOT_SERVED"))) {
+            // Sites with another CA have none.
+            if (e.reason().equals(Optional.of("ENROLLMENT_NOT_SERVED"))) {
                 return List.of();
             }
             throw e;

@@ -1,6 +1,5 @@
 package io.usher.node.cli.session;
 
-import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
@@ -162,10 +161,7 @@ record InstalledApplications(BrokerClient broker, Consumer<String> stderr) {
                     .getWarningsList()
                     .forEach(this::warn);
         } catch (CallFailedException e) {
-            // Brokers of older releases have no such check, which is nothing to warn about.
-            if (e.details().decisive().code() != Status.Code.UNIMPLEMENTED) {
-                warn("Could not check the hosts: " + FailureText.why(e.details()));
-            }
+            warn("Could not check the hosts: " + FailureText.why(e.details()));
         }
     }
 

@@ -79,7 +79,6 @@ public final class ApplyCommand extends ChangeCommand {
         plan.forEach(change -> change.request().ifPresent(request -> checkPower(broker, request)));
         ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), batch.sender(this, broker, printer));
         print(outcome.changes(), printer);
-        outcome.remark().ifPresent(this::printNote);
         outcome.requireDone("cannot apply the settings");
         outcome.summarize(printer, ChangeVerb.APPLY);
         return ExitCode.DONE;

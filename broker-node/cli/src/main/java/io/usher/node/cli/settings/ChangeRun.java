@@ -1,7 +1,6 @@
 package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
-import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.client.Failure;
 import io.usher.node.cli.CommandFailedException;
@@ -22,15 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Executes a plan: atomically if the site supports that, and otherwise change by change, after a dry run of each.
- * Follow-ups always get such a dry run, and come last.
- */
+/** Executes a plan atomically. Follow-ups get a dry run before that, and are sent one by one after it. */
 public final class ChangeRun {
 
     /** Most changes that a site makes together. */
@@ -80,24 +75,11 @@ public final class ChangeRun {
      * @param changes all of them, with their results
      * @param refused those that the site refuses, as far as they are known
      * @param failure why the plan was not carried out
-     * @param isTogether whether the site makes all changes or none
      */
-    public record Outcome(
-            List<SettingsChange> changes,
-            List<Refused> refused,
-            Optional<CallFailedException> failure,
-            boolean isTogether) {
+    public record Outcome(List<SettingsChange> changes, List<Refused> refused, Optional<CallFailedException> failure) {
         public Outcome {
             changes = List.copyOf(changes);
             refused = List.copyOf(refused);
-        }
-
-        /** What to say where the site changes one object after the other; empty where it makes all changes or none. */
-        public Optional<String> remark() {
-            return isTogether || failure.isPresent()
-                    ? Optional.empty()
-                    : Optional.of("The site applies these changes one by one; applying them atomically needs feature"
-                            + " level 3: see 'usher site upgrade'");
         }
 
         /** Tells a person how many objects were created, updated or deleted, if any. */
@@ -146,12 +128,12 @@ public final class ChangeRun {
             Consumer<ChangeSettingsRequest> send) {
         ChangeRun run = new ChangeRun(plan, broker, send);
         String id = requestId.orElseGet(() -> UUID.randomUUID().toString());
-        Optional<Outcome> refusal = run.tryEach(step -> step.followUp().map(FollowUp::trial));
+        Optional<Outcome> refusal = run.tryFollowUps();
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        Outcome first = run.together(id);
-        return first.failure().isPresent() || broker.settings().isDryRun() ? first : run.followUp(first, id);
+        Outcome first = run.together();
+        return first.failure().isPresent() || broker.settings().isDryRun() ? first : run.followUp(id);
     }
 
     /** The bytes that the changes of a plan take in one request. */
@@ -162,11 +144,11 @@ public final class ChangeRun {
                 .sum();
     }
 
-    private Outcome together(String requestId) {
+    private Outcome together() {
         List<PlannedChange> changing =
                 plan.stream().filter(step -> step.request().isPresent()).toList();
         if (changing.isEmpty()) {
-            return new Outcome(done(), List.of(), Optional.empty(), true);
+            return new Outcome(done(), List.of(), Optional.empty());
         }
         try {
             send.accept(ChangeSettingsRequest.newBuilder()
@@ -174,24 +156,15 @@ public final class ChangeRun {
                             .map(step -> step.request().orElseThrow())
                             .toList())
                     .build());
-            return new Outcome(done(), List.of(), Optional.empty(), true);
+            return new Outcome(done(), List.of(), Optional.empty());
         } catch (CallFailedException e) {
-            if (isUnsupported(e.details().decisive())) {
-                return oneByOne(requestId);
-            }
             boolean isUnknown = e.details().openRequest().isPresent();
             List<Refused> refused = refusals(changing, e.details().decisive());
             return new Outcome(
                     results(refused, isUnknown ? Result.RESULT_UNSPECIFIED : Result.RESULT_NOT_TRIED),
                     refused,
-                    Optional.of(e),
-                    true);
+                    Optional.of(e));
         }
-    }
-
-    private static boolean isUnsupported(Failure failure) {
-        return failure.code() == Status.Code.UNIMPLEMENTED
-                || failure.reason().equals(Optional.of("FEATURE_LEVEL_TOO_LOW"));
     }
 
     /** The site names each change by its place in the request. */
@@ -227,49 +200,34 @@ public final class ChangeRun {
                 .toList();
     }
 
-    private Outcome oneByOne(String requestId) {
-        Function<PlannedChange, Optional<Message>> requests =
-                step -> step.request().map(Changes::request);
-        return tryEach(requests)
-                .orElseGet(() -> broker.settings().isDryRun()
-                        ? new Outcome(done(), List.of(), Optional.empty(), false)
-                        : makeEach(requests, requestId, Result.RESULT_NOT_TRIED));
-    }
-
-    private Outcome followUp(Outcome first, String requestId) {
-        Outcome second =
-                makeEach(step -> step.followUp().map(FollowUp::request), requestId + " follow-up", Result.RESULT_DONE);
-        return second.failure().isPresent() ? second : first;
-    }
-
-    /** The outcome if the site would refuse one of the requests. */
-    private Optional<Outcome> tryEach(Function<PlannedChange, Optional<Message>> requests) {
-        return SettingsDryRun.of(plan, requests, broker).map(trial -> {
+    /** The outcome if the site would refuse one of the follow-ups. */
+    private Optional<Outcome> tryFollowUps() {
+        return SettingsDryRun.of(plan, broker).map(trial -> {
             List<Refused> refused = List.of(refused(trial.change(), trial.failure()));
-            return new Outcome(results(refused, Result.RESULT_NOT_TRIED), refused, Optional.of(trial.failure()), false);
+            return new Outcome(results(refused, Result.RESULT_NOT_TRIED), refused, Optional.of(trial.failure()));
         });
     }
 
-    /** @param others the result of the changes that have no such request */
-    private Outcome makeEach(Function<PlannedChange, Optional<Message>> requests, String requestId, Result others) {
+    private Outcome followUp(String requestId) {
         List<SettingsChange> results = new ArrayList<>();
         List<Refused> ended = new ArrayList<>();
         Optional<CallFailedException> failure = Optional.empty();
         for (PlannedChange step : plan) {
             SettingsChange.Builder change = step.change().toBuilder();
-            Optional<Message> request = requests.apply(step);
+            Optional<Message> request = step.followUp().map(FollowUp::request);
             if (request.isPresent() && failure.isPresent()) {
                 change.setResult(Result.RESULT_NOT_TRIED);
             } else if (request.isPresent()) {
-                failure = make(request.get(), requestId + " " + step.change().getObject());
+                failure = make(
+                        request.get(), requestId + " follow-up " + step.change().getObject());
                 failure.ifPresent(refusal -> ended.add(refused(step, refusal)));
                 change.setResult(failure.isPresent() ? Result.RESULT_FAILED : Result.RESULT_DONE);
             } else if (step.isSent()) {
-                change.setResult(others);
+                change.setResult(Result.RESULT_DONE);
             }
             results.add(change.build());
         }
-        return new Outcome(results, ended, failure, false);
+        return new Outcome(results, ended, failure);
     }
 
     private static Refused refused(PlannedChange step, CallFailedException failure) {

@@ -1,8 +1,6 @@
 package io.usher.node.cli.settings;
 
 import com.google.protobuf.Message;
-import io.grpc.Status;
-import io.usher.client.CallFailedException;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.schema.Changes;
@@ -29,7 +27,6 @@ import io.usher.proto.v1.SiteServiceGrpc;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** The objects that a site has at present. */
 final class CurrentObjects {
@@ -55,18 +52,13 @@ final class CurrentObjects {
                 List.of(broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
                         .getSite());
             case SECURITY ->
-                ifSupported(
-                        NO_SECURITY,
-                        () -> broker.call(
-                                        SiteServiceGrpc.getGetSecuritySettingsMethod(),
-                                        GetSecuritySettingsRequest.getDefaultInstance())
-                                .getSecuritySettings());
+                List.of(broker.call(
+                                SiteServiceGrpc.getGetSecuritySettingsMethod(),
+                                GetSecuritySettingsRequest.getDefaultInstance())
+                        .getSecuritySettings());
             case BRANDING ->
-                ifSupported(
-                        NO_BRANDING,
-                        () -> broker.call(
-                                        SiteServiceGrpc.getGetBrandingMethod(), GetBrandingRequest.getDefaultInstance())
-                                .getBranding());
+                List.of(broker.call(SiteServiceGrpc.getGetBrandingMethod(), GetBrandingRequest.getDefaultInstance())
+                        .getBranding());
             case FOLDERS ->
                 pages.read(broker, FolderServiceGrpc.getListFoldersMethod(), ListFoldersRequest.getDefaultInstance())
                         .getFoldersList();
@@ -101,17 +93,5 @@ final class CurrentObjects {
                 pages.read(broker, HostServiceGrpc.getListHostsMethod(), ListHostsRequest.getDefaultInstance())
                         .getHostsList();
         };
-    }
-
-    /** @param absent what stands for the object at a broker of the first releases */
-    private static List<Message> ifSupported(Message absent, Supplier<Message> call) {
-        try {
-            return List.of(call.get());
-        } catch (CallFailedException e) {
-            if (e.details().decisive().code() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return List.of(absent);
-        }
     }
 }

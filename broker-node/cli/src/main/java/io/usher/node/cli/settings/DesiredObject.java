@@ -35,7 +35,7 @@ record DesiredObject(
 
     /**
      * A value that is valid, but probably not what its author meant. It is refused unless the site has it already, so
-     * that a file from an earlier release still applies to its site.
+     * that a settings file that was once applied still applies.
      *
      * @param key the setting; empty for the whole object
      * @param text the place, the problem and what to write

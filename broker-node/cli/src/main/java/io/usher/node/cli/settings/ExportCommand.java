@@ -63,7 +63,7 @@ public final class ExportCommand extends ClientCommand {
                     .ifPresent(section -> sections.put(kind.word(), section));
         });
         if (choice.hasConfig()) {
-            Optional.of(ConfigFile.export(ServedConfig.readIfSupported(broker)))
+            Optional.of(ConfigFile.export(ServedConfig.read(broker)))
                     .filter(config -> !config.isEmpty())
                     .ifPresent(config -> sections.put(ConfigFile.SECTION, config));
         }

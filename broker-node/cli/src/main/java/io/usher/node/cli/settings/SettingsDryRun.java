@@ -12,9 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
-/** Asks a site whether it would take every change of a plan, one by one, before the first one is made. */
+/** Asks a site whether it would take every follow-up of a plan, before any change is made. */
 final class SettingsDryRun {
 
     private SettingsDryRun() {}
@@ -22,18 +21,13 @@ final class SettingsDryRun {
     /** The first change that the site refuses. */
     record Refused(PlannedChange change, CallFailedException failure) {}
 
-    /**
-     * Tries every change; empty when the site would take them all.
-     *
-     * @param requests picks the request of a change that is tried
-     */
-    static Optional<Refused> of(
-            List<PlannedChange> plan, Function<PlannedChange, Optional<Message>> requests, BrokerClient broker) {
+    /** Tries every follow-up; empty when the site would take them all. */
+    static Optional<Refused> of(List<PlannedChange> plan, BrokerClient broker) {
         Set<String> planned = new HashSet<>();
         try (BrokerClient trial = broker.asDryRun()) {
             for (PlannedChange step : plan) {
                 Optional<CallFailedException> failure =
-                        requests.apply(step).flatMap(request -> failure(request, trial, planned));
+                        step.followUp().flatMap(later -> failure(later.trial(), trial, planned));
                 if (failure.isPresent()) {
                     return Optional.of(new Refused(step, failure.get()));
                 }
@@ -50,10 +44,7 @@ final class SettingsDryRun {
             Changes.send(request, trial);
             return Optional.empty();
         } catch (CallFailedException e) {
-            Failure failure = e.details().decisive();
-            // A broker of release 0.1.0 says nothing beforehand.
-            boolean isNoVerdict = failure.code() == Status.Code.UNIMPLEMENTED || misses(failure, planned);
-            return isNoVerdict ? Optional.empty() : Optional.of(e);
+            return misses(e.details().decisive(), planned) ? Optional.empty() : Optional.of(e);
         }
     }
 

@@ -5,18 +5,13 @@ import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.siteconfig.ServedConfig;
-import io.usher.node.wire.SettingKey;
-import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.ChangeSettingsRequest;
-import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.Schedule;
-import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
 import io.usher.proto.v1.SettingsExport;
-import io.usher.proto.v1.SiteServiceGrpc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,14 +33,6 @@ public final class SettingsPlan {
     /** Nothing depends on these, and removing them first makes room for others. */
     private static final Set<SettingsKind> REMOVED_FIRST =
             Set.of(SettingsKind.RESOURCES, SettingsKind.SCHEDULES, SettingsKind.NOTIFICATIONS);
-
-    /** From this feature level on, a site has branding and security settings. */
-    private static final int LEVEL_OF_BRANDING = 4;
-
-    /** From this feature level on, a batch may change the configuration and the branding. */
-    private static final int LEVEL_OF_CONFIG = 5;
-    /** From this one on, it may also change the security settings. */
-    private static final int LEVEL_OF_SECURITY = 6;
 
     private enum Mode {
         /** Objects that the files do not name stay, and are not shown. */
@@ -89,22 +76,9 @@ public final class SettingsPlan {
         ExportDiff export = new ExportDiff(from);
         SettingsPlan plan = new SettingsPlan(Mode.COPY, now, broker);
         if (from.getConfigCount() > 0) {
-            plan.first.addAll(
-                    plan.featureLevel() < LEVEL_OF_CONFIG
-                            ? List.of(needsLevel(ConfigFile.SECTION, LEVEL_OF_CONFIG))
-                            : ConfigPlan.toCopy(from.getConfigList(), ServedConfig.read(broker)));
+            plan.first.addAll(ConfigPlan.toCopy(from.getConfigList(), ServedConfig.read(broker)));
         }
         return plan.of(export.kinds(), export);
-    }
-
-    private int featureLevel() {
-        return broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance())
-                .getSite()
-                .getFeatureLevel();
-    }
-
-    private static PlannedChange needsLevel(String name, int level) {
-        return nothing(name, Change.CHANGE_LEFT_OUT, "it needs feature level " + level + "; see 'usher site upgrade'");
     }
 
     private List<PlannedChange> of(Set<SettingsKind> kinds, DesiredSettings desired) {
@@ -156,37 +130,16 @@ public final class SettingsPlan {
                 .addAllSettings(diff.settings())
                 .build();
         if (isNew && diff.object() instanceof Host host) {
-            return followUp(change, Changes.add(host), diff);
+            var added = new PlannedChange.FollowUp(Changes.add(host));
+            return new PlannedChange(change, Optional.empty(), Optional.of(added), diff.place(), diff.lines());
         }
         var request = isNew ? Changes.create(diff.object()) : Changes.update(diff.object(), diff.mask());
-        if (cannotBeInBatch(diff.object())) {
-            return mode == Mode.COPY && featureLevel() < neededLevel(diff)
-                    ? needsLevel(diff.name(), neededLevel(diff))
-                    : followUp(change, Changes.request(request), diff);
-        }
         return new PlannedChange(
                 change,
                 Optional.of(mode == Mode.COPY ? asItIs(request) : request),
                 Optional.empty(),
                 diff.place(),
                 diff.lines());
-    }
-
-    private boolean cannotBeInBatch(Message object) {
-        return (object instanceof Branding && featureLevel() < LEVEL_OF_CONFIG)
-                || (object instanceof SecuritySettings && featureLevel() < LEVEL_OF_SECURITY);
-    }
-
-    private static int neededLevel(ObjectDiff diff) {
-        return SettingKey.of(diff.object().getDescriptorForType()).stream()
-                .filter(key -> diff.fields().contains(key.field().getName()))
-                .mapToInt(key -> key.declared().getLevel())
-                .reduce(LEVEL_OF_BRANDING, Math::max);
-    }
-
-    private static PlannedChange followUp(SettingsChange change, Message request, ObjectDiff diff) {
-        return new PlannedChange(
-                change, Optional.empty(), Optional.of(new PlannedChange.FollowUp(request)), diff.place(), diff.lines());
     }
 
     private boolean startsInThePast(Message object) {

@@ -42,7 +42,7 @@ public final class SettingsSource {
         }
         all(SettingsKind.NOTIFICATIONS, NotificationRule.class, broker)
                 .forEach(rule -> export.addNotificationRules(plain(rule)));
-        return export.addAllConfig(ConfigPlan.portable(ServedConfig.readIfSupported(broker)))
+        return export.addAllConfig(ConfigPlan.portable(ServedConfig.read(broker)))
                 .addAllFolders(outermostFirst(all(SettingsKind.FOLDERS, Folder.class, broker)))
                 .addAllPools(all(SettingsKind.POOLS, Pool.class, broker))
                 .addAllResources(all(SettingsKind.RESOURCES, Resource.class, broker))

@@ -126,13 +126,7 @@ final class SettingsCommand {
             requireNoConflict(plan, printer);
             ChangeRun.Outcome outcome = ChangeRun.of(plan, broker, requestId(), batch.sender(this, broker, printer));
             print(outcome.changes(), printer);
-            outcome.remark().ifPresent(this::printNote);
-            if (outcome.isTogether()) {
-                outcome.requireDone("nothing was copied");
-            }
-            outcome.failure().ifPresent(failure -> {
-                throw failure;
-            });
+            outcome.requireDone("cannot copy the settings");
             outcome.summarize(printer, ChangeVerb.COPY);
             return ExitCode.DONE;
         }

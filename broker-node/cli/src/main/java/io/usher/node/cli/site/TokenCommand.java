@@ -163,8 +163,7 @@ public final class TokenCommand extends CommandGroup {
             BrokerStatus status = broker.call(
                             ClusterServiceGrpc.getGetBrokerStatusMethod(), GetBrokerStatusRequest.getDefaultInstance())
                     .getStatus();
-            // Earlier releases tell only their clock.
-            return Timestamps.toMillis(status.hasLogTime() ? status.getLogTime() : status.getClockTime());
+            return Timestamps.toMillis(status.getLogTime());
         }
 
         /** A dry run makes no token that could be used. */

@@ -94,7 +94,7 @@ abstract class ConfigChangeCommand extends ChangeCommand {
         }
     }
 
-    /** Makes all changes or none. A single one needs no batch, and so no higher feature level. */
+    /** Makes all changes or none. A single one needs no batch, which could not hold the address. */
     private UpdateSiteConfigResponse send(
             BrokerClient broker, UpdateSiteConfigRequest config, List<SiteValues.Update> updates) {
         boolean hasConfig = config.getChangesCount() > 0;

@@ -1,7 +1,5 @@
 package io.usher.node.cli.siteconfig;
 
-import io.grpc.Status;
-import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
@@ -25,18 +23,6 @@ public record ServedConfig(SiteConfig config) {
         return new ServedConfig(
                 broker.call(SiteConfigServiceGrpc.getGetSiteConfigMethod(), GetSiteConfigRequest.getDefaultInstance())
                         .getConfig());
-    }
-
-    /** The same, but without any key if the broker is of an earlier release. */
-    public static ServedConfig readIfSupported(BrokerClient broker) {
-        try {
-            return read(broker);
-        } catch (CallFailedException e) {
-            if (e.details().decisive().code() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return new ServedConfig(SiteConfig.getDefaultInstance());
-        }
     }
 
     /** The keys of all sections. */

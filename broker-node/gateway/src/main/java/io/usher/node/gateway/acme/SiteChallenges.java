@@ -95,10 +95,7 @@ public final class SiteChallenges implements AcmeResponder {
                 Thread.sleep(PAUSE_MILLIS + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
             }
         } catch (CallFailedException e) {
-            String why = List.of("unimplemented", "feature_level_too_low").contains(CallFailures.reason(e))
-                    ? "upgrade all brokers, then run 'usher site upgrade'"
-                    : CallFailures.message(e);
-            throw new IOException("the site does not store the challenge: " + why, e);
+            throw new IOException("the site does not store the challenge: " + CallFailures.message(e), e);
         }
     }
 

@@ -202,7 +202,7 @@ final class AccountChecks {
      *
      * @param secret the refresh token, or the name as it was typed; empty if there can be no check
      * @param provider the issuer and client of the refresh token; empty for none
-     * @param recipients who may get the refresh token; empty for none, and if a portal of an earlier release stored it
+     * @param recipients who may get the refresh token; empty for none, and in sign-ins stored without them
      */
     record CheckCredential(String secret, String provider, Optional<Recipients> recipients) {
 

@@ -1,15 +1,12 @@
 package io.usher.node.gateway.portal;
 
-import com.google.common.base.Ticker;
 import com.google.protobuf.util.Durations;
-import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.rdp.ClientAddresses;
-import io.usher.node.signin.AttemptLimits;
 import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
@@ -17,7 +14,6 @@ import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.UUID;
 
 /** Has the site count attempts to sign in. Without the site's consent no password is checked. Thread-safe. */
@@ -25,8 +21,6 @@ final class Attempts {
 
     private final SiteClient brokers;
     private final Replies replies;
-    /** Only for a primary of an earlier release, which does not count. */
-    private final AttemptLimits own = new AttemptLimits(Ticker.systemTicker());
 
     Attempts(SiteClient brokers, Replies replies) {
         this.brokers = brokers;
@@ -46,8 +40,6 @@ final class Attempts {
 
     /** Reports the verdict on a password, and returns it. */
     Future<PasswordVerdict> checked(Exchange exchange, Attempt attempt, PasswordVerdict verdict) {
-        own.finish(
-                attempt.id(), verdict.isWrong(), Optional.of(verdict.account()).filter(account -> !account.isEmpty()));
         return finish(exchange, attempt.id(), verdict.outcome(), verdict.account(), verdict.problem())
                 .map(verdict);
     }
@@ -68,11 +60,7 @@ final class Attempts {
                 .map(answer -> new Attempt(
                         id,
                         Duration.ofNanos(Durations.toNanos(answer.getRetryDelay())),
-                        answer.getFactorBeforePasswordChange()))
-                .recover(cause -> isUnimplemented(cause)
-                        ? Future.succeededFuture(
-                                new Attempt(id, own.begin(id, user, exchange.client(), Optional.empty()), false))
-                        : Future.failedFuture(cause));
+                        answer.getFactorBeforePasswordChange()));
     }
 
     /** An attempt whose outcome does not arrive stays counted, which is no reason to refuse the right password. */
@@ -87,18 +75,12 @@ final class Attempts {
         return exchange.after(brokers.callAsync(SignInAttemptServiceGrpc.getFinishSignInAttemptMethod(), request))
                 .<Void>mapEmpty()
                 .recover(cause -> {
-                    if (!isUnimplemented(cause)) {
-                        replies.log(
-                                exchange,
-                                CallFailures.reason(cause),
-                                "could not report a sign-in attempt: " + CallFailures.message(cause));
-                    }
+                    replies.log(
+                            exchange,
+                            CallFailures.reason(cause),
+                            "could not report a sign-in attempt: " + CallFailures.message(cause));
                     return Future.succeededFuture();
                 });
-    }
-
-    private static boolean isUnimplemented(Throwable cause) {
-        return Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED;
     }
 
     private PortalException tooMany(Exchange exchange, Duration wait) {

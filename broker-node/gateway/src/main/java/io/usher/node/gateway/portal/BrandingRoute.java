@@ -49,10 +49,6 @@ final class BrandingRoute {
                         return lastKnown;
                     }
                     LOG.debug("could not read the branding: {}", CallFailures.message(cause));
-                    // Brokers of earlier releases have no branding, and refuse the call.
-                    if (!CallFailures.isTransient(cause)) {
-                        lastKnown = Optional.of(Branding.getDefaultInstance());
-                    }
                     return lastKnown;
                 });
     }

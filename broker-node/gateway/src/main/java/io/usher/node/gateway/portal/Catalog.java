@@ -54,11 +54,10 @@ final class Catalog {
                 }));
     }
 
-    /** Returns one resource by its id. Older brokers answer with all of them. */
+    /** Returns one resource by its id. */
     Future<UserResource> resource(Exchange exchange, Visitor visitor, String id) {
         return pages(exchange, request(exchange, visitor).setResource("resources/" + id), ImmutableList.builder())
                 .map(resources -> resources.stream()
-                        .filter(resource -> id(resource).equals(id))
                         .findFirst()
                         .orElseThrow(() -> new PortalException(
                                 404, "resource_not_found", "expected a resource that is in the list")));
@@ -84,7 +83,6 @@ final class Catalog {
                 });
     }
 
-    /** Older brokers do not report what runs. Their tiles are not marked, and still lead to the user's session. */
     private static JsonObject tile(UserResource resource, List<Session> sessions) {
         Optional<Session> running = sessions.stream()
                 .filter(session -> RUNNING.contains(session.getState()))

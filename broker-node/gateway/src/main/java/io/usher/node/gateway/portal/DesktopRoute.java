@@ -133,9 +133,8 @@ record DesktopRoute(
                             .map(password -> destination(launch, host, password)));
         }
 
-        /** A page of an earlier release would take the text for the end of the connection, so a page has to ask. */
         private void describe(PrepareLogonResponse host) {
-            if (exchange.context().queryParams().contains("describe-host") && !socket.isClosed()) {
+            if (!socket.isClosed()) {
                 socket.writeTextMessage(
                         JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound())
                                 .put("idleTimeout", Durations.toMillis(host.getIdleTimeout()))

@@ -56,9 +56,9 @@ final class FileToken {
         return "resources/" + content.getString("resource");
     }
 
-    /** Empty if the request names its session, and in tokens of earlier releases. */
+    /** Empty if the request names its session. */
     String grantedSession() {
-        return content.getString("granted", "");
+        return content.getString("granted");
     }
 
     boolean isFor(InetAddress client) {

@@ -20,11 +20,10 @@ record LaunchTerms(String commandLine, Set<Transfer> blocked) {
         return new LaunchTerms(resource.getCommandLine(), Set.copyOf(resource.getBlockedTransfersList()));
     }
 
-    /** A gateway of an earlier release seals no transfers; the brokers give it no resource that blocks any. */
     static LaunchTerms read(JsonObject json) {
         return new LaunchTerms(
                 json.getString("commandLine"),
-                json.getJsonArray("blocked", new JsonArray()).stream()
+                json.getJsonArray("blocked").stream()
                         .map(name -> Transfer.valueOf((String) name))
                         .collect(Collectors.toUnmodifiableSet()));
     }

@@ -1,7 +1,6 @@
 package io.usher.node.gateway.portal;
 
 import com.google.common.net.InetAddresses;
-import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
 import io.usher.node.files.RdpFile;
@@ -84,14 +83,11 @@ record RdpDownloads(PortalConfig config, PortalSettings settings, FileTokens tok
                 .filter(name -> !InetAddresses.isInetAddress(name));
     }
 
-    /** Empty for a host with an agent. A gateway may not call GetHost, and older brokers have no agentless hosts. */
+    /** Empty for a host with an agent. A gateway may not call GetHost. */
     private Future<Optional<Host>> agentlessHost(Exchange exchange, String name, String pageToken) {
         ListAgentlessHostsRequest request =
                 ListAgentlessHostsRequest.newBuilder().setPageToken(pageToken).build();
         return exchange.after(brokers.callAsync(HostServiceGrpc.getListAgentlessHostsMethod(), request))
-                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED
-                        ? Future.succeededFuture(ListAgentlessHostsResponse.getDefaultInstance())
-                        : Future.failedFuture(cause))
                 .compose(page -> {
                     Optional<Host> found = page.getHostsList().stream()
                             .map(ListAgentlessHostsResponse.AgentlessHost::getHost)

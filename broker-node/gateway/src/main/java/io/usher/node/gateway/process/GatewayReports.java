@@ -89,9 +89,9 @@ final class GatewayReports implements AutoCloseable {
             client.call(GatewayServiceGrpc.getRegisterGatewayMethod(), request, timeout);
             isFailing = false;
         } catch (CallFailedException e) {
-            // Logged once, since a site below feature level 4 refuses every report.
+            // Logged once, since every report fails while the brokers are away.
             if (!isFailing) {
-                LOG.info("cannot report to the site, so 'usher gateway list' may be out of date: {}", e.getMessage());
+                LOG.warn("cannot report to the site, so 'usher gateway list' may be out of date: {}", e.getMessage());
             }
             isFailing = true;
         } catch (RuntimeException e) {

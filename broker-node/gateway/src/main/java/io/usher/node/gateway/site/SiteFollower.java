@@ -1,8 +1,6 @@
 package io.usher.node.gateway.site;
 
-import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.SectionStatus;
 import io.usher.node.siteconfig.ConfigSection;
@@ -70,7 +68,7 @@ public final class SiteFollower implements AutoCloseable {
         this.name = name;
     }
 
-    /** Subscribes to a section. Its values are empty if it is not set, or if the brokers are of an earlier release. */
+    /** Subscribes to a section. Its values are empty if it is not set. */
     public void follow(ConfigSection section, Subscriber subscriber) {
         subscribers.put(section.id(), subscriber);
         report(section.id(), "");
@@ -141,15 +139,7 @@ public final class SiteFollower implements AutoCloseable {
                 .setEtag(etag)
                 .addAllOutcomes(tests.outcomes())
                 .build();
-        try {
-            return brokers.call(GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(), request);
-        } catch (CallFailedException e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            // A broker of an earlier release has no configuration, and must not undo one that is known.
-            return SyncGatewayConfigResponse.newBuilder().setEtag(etag).build();
-        }
+        return brokers.call(GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(), request);
     }
 
     private void apply(String id, Subscriber subscriber) {

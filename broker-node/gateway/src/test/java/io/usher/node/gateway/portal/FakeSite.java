@@ -105,32 +105,27 @@ final class FakeSite implements AutoCloseable {
     final AtomicBoolean findsHashes = new AtomicBoolean(true);
 
     final AtomicBoolean areAgentsAway = new AtomicBoolean();
-    /** Whether it counts attempts; brokers of earlier releases do not. */
-    final AtomicBoolean countsAttempts = new AtomicBoolean();
-
     final List<String> newPasswords = new CopyOnWriteArrayList<>();
     final List<BeginSignInAttemptRequest> begun = new CopyOnWriteArrayList<>();
     final List<FinishSignInAttemptRequest> finished = new CopyOnWriteArrayList<>();
     final List<GetSignInRequest> reads = new CopyOnWriteArrayList<>();
 
-    /** Answers each call for the branding. Brokers of earlier releases do not know the call. */
-    final AtomicReference<Supplier<Branding>> branding = new AtomicReference<>(() -> {
-        throw Status.UNIMPLEMENTED.asRuntimeException();
-    });
+    /** Answers each call for the branding. */
+    final AtomicReference<Supplier<Branding>> branding = new AtomicReference<>(Branding::getDefaultInstance);
 
     /** Answers a request for a backup. */
     final AtomicReference<Consumer<ServerCallStreamObserver<SaveBackupResponse>>> backups =
             new AtomicReference<>(ServerCallStreamObserver::onCompleted);
 
     final List<ReportLogonRequest> reports = new CopyOnWriteArrayList<>();
-    /** Answers each report of a logon; empty for brokers of earlier releases. */
+    /** Answers each report of a logon; empty for a failure. */
     final AtomicReference<Optional<ReportLogonResponse>> verdict = new AtomicReference<>(Optional.empty());
 
     final AtomicReference<Resource.Kind> kind = new AtomicReference<>(Resource.Kind.KIND_DESKTOP);
     final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
 
-    /** Each has a page of its own. Without any, the call is unknown, as for brokers of earlier releases. */
+    /** Each has a page of its own. */
     final List<Host> agentlessHosts = new CopyOnWriteArrayList<>();
 
     private final Map<String, ServerServiceDefinition.Builder> services = new HashMap<>();
@@ -151,7 +146,7 @@ final class FakeSite implements AutoCloseable {
         serveAgentlessHosts();
         serve(HostHealthServiceGrpc.getReportLogonMethod(), request -> {
             reports.add(request);
-            return Objects.requireNonNull(verdict.get()).orElseThrow(Status.UNIMPLEMENTED::asRuntimeException);
+            return Objects.requireNonNull(verdict.get()).orElseThrow(Status.INTERNAL::asRuntimeException);
         });
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -190,9 +185,6 @@ final class FakeSite implements AutoCloseable {
                     .build();
         });
         serve(SignInAttemptServiceGrpc.getBeginSignInAttemptMethod(), request -> {
-            if (!countsAttempts.get()) {
-                throw Status.UNIMPLEMENTED.asRuntimeException();
-            }
             begun.add(request);
             return request.getUser().equals(LOCKED)
                     ? BeginSignInAttemptResponse.newBuilder()
@@ -267,6 +259,9 @@ final class FakeSite implements AutoCloseable {
                         .build());
         serve(ResourceServiceGrpc.getListUserResourcesMethod(), request -> {
             listedResource.set(request.getResource());
+            if (!List.of("", "resources/office").contains(request.getResource())) {
+                return ListUserResourcesResponse.getDefaultInstance();
+            }
             return ListUserResourcesResponse.newBuilder()
                     .addResources(UserResource.newBuilder()
                             .setResource("resources/office")
@@ -314,7 +309,7 @@ final class FakeSite implements AutoCloseable {
     private void serveAgentlessHosts() {
         serve(HostServiceGrpc.getListAgentlessHostsMethod(), request -> {
             if (agentlessHosts.isEmpty()) {
-                throw Status.UNIMPLEMENTED.asRuntimeException();
+                return ListAgentlessHostsResponse.getDefaultInstance();
             }
             int index = request.getPageToken().length();
             return ListAgentlessHostsResponse.newBuilder()

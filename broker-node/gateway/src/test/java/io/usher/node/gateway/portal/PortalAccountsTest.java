@@ -62,7 +62,6 @@ class PortalAccountsTest {
                   directory: {servers: ['%s'], ca: %s/ca.crt, base: %s, account: cn=usher, password-file: %s/password}
                   oidc: {issuer: '%s', client-id: usher}
                 """.formatted(startDirectory(tls), folder, BASE, folder, startProvider()));
-        portal.site.countsAttempts.set(true);
     }
 
     private String startDirectory(SSLContext tls) throws IOException {
@@ -226,7 +225,7 @@ class PortalAccountsTest {
         assertThat(tiles(cookie)).as("after a change of the provider").isEqualTo(200);
         await().atMost(TIMEOUT).until(() -> !foreign.equals(portal.site.credentials.get(token)));
 
-        // As an earlier release has sealed it, without its provider.
+        // A stored sign-in may lack its provider.
         portal.site.credentials.put(token, seal.close(Seal.Purpose.CREDENTIAL, JsonObject.of("secret", "refresh-I")));
         refreshTokens.add("refresh-I");
 

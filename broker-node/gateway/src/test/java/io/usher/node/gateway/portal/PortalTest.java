@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
-import io.usher.node.signin.AttemptLimits;
 import io.usher.proto.v1.Branding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -90,15 +89,6 @@ class PortalTest {
         assertThat(portal.send(portal.post("/api/sign-in-link", "a=b", JsonObject.of("token", token)))
                         .body())
                 .contains("link_ended");
-    }
-
-    @Test
-    void withBrokersThatDoNotCountTheGatewayChecksNoPasswordAfterFiveWrongOnes() throws Exception {
-        for (int i = 0; i < AttemptLimits.OF_NAME_AND_ADDRESS; i++) {
-            assertThat(portal.signIn("eve", "guess " + i).statusCode()).isEqualTo(401);
-        }
-
-        assertThat(portal.signIn("EVE", FakeSite.PASSWORD).statusCode()).isEqualTo(429);
     }
 
     @Test
@@ -219,7 +209,7 @@ class PortalTest {
     }
 
     @Test
-    void theBrandingIsEmptyWithOlderBrokersIsCachedAndOutlastsTheBrokers() throws Exception {
+    void theBrandingIsCachedAndOutlastsTheBrokers() throws Exception {
         Duration timeout = Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS);
         await().atMost(timeout).until(() -> "".equals(siteName()));
 

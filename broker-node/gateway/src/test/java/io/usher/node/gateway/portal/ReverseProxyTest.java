@@ -28,7 +28,6 @@ class ReverseProxyTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         portal = new PortalFixture(folder, tls -> "portal.proxies: [" + PROXY + ", 10.0.0.0/8]\n");
-        portal.site.countsAttempts.set(true);
     }
 
     @AfterAll

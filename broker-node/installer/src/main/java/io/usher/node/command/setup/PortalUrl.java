@@ -2,7 +2,6 @@ package io.usher.node.command.setup;
 
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.proto.v1.GetSecuritySettingsRequest;
-import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpdateSecuritySettingsRequest;
@@ -16,21 +15,14 @@ import java.util.function.Predicate;
  * @param isKept whether a URL that the site already has, with this host, stays
  */
 record PortalUrl(LocalBroker site, String url, Predicate<String> isKept) implements SetupStep {
-    private static final int FEATURE_LEVEL = 4;
-
     @Override
     public String what() {
         return "set the portal URL of the site";
     }
 
-    /** A site that has not finished its upgrade has no such setting. */
     @Override
     public boolean isDone() {
         try (BrokerClient broker = site.connect()) {
-            var own = broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance());
-            if (own.getSite().getFeatureLevel() < FEATURE_LEVEL) {
-                return true;
-            }
             String present = broker.call(
                             SiteServiceGrpc.getGetSecuritySettingsMethod(),
                             GetSecuritySettingsRequest.getDefaultInstance())

@@ -113,7 +113,7 @@ record ServiceText(MachineFolders folders) {
                 OptionTypes.ADDRESS.write(portal.listen()), new ListType<>(OptionTypes.HOST).write(portal.names()));
     }
 
-    /** RDP by name bypasses the portal's sign-in, so it stays only where an earlier release has turned it on. */
+    /** RDP by name bypasses the portal's sign-in, so it stays only where the present gateway.yaml has it. */
     private String presentPortalResource() {
         return PresentConfiguration.ofGateway(folders)
                 .flatMap(GatewayConfig::portal)

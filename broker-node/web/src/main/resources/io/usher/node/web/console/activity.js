@@ -2,14 +2,14 @@
 import { ask } from "./api.js";
 
 /**
- * Like ask(), but a refusal for lack of a role, or by an older broker, gives an empty answer with isHidden.
+ * Like ask(), but a refusal for lack of a role gives an empty answer with isHidden.
  * @param {string} method
  * @param {object} request
  * @returns {Promise<any>}
  */
 export function askActivity(method, request) {
   return ask(method, request).catch((/** @type {{ code: string }} */ failure) => {
-    if (failure.code !== "permission_denied" && failure.code !== "unimplemented") {
+    if (failure.code !== "permission_denied") {
       throw failure;
     }
     return { users: [], signIns: [], decisions: [], isHidden: true };

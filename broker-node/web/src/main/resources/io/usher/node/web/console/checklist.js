@@ -17,9 +17,6 @@ import { editSecondFactor, setAddress } from "./site-forms.js";
  *   gateways: { portalAddress: string, certificates: { kind: string }[] }[] }} Setup
  */
 
-// The first one with a configuration of the site.
-const FEATURE_LEVEL = 5;
-
 /** @param {Status} status */
 const dismissal = ({ siteId }) => `checklist dismissed ${siteId}`;
 
@@ -29,8 +26,7 @@ const dismissal = ({ siteId }) => `checklist dismissed ${siteId}`;
  * @returns {Promise<Setup | null>}
  */
 export async function readChecklist({ status }) {
-  const isPossible = status.hasQuorum && status.featureLevel >= FEATURE_LEVEL;
-  if (!isPossible || !may("SiteConfigService/UpdateSiteConfig") || localStorage.getItem(dismissal(status))) {
+  if (!status.hasQuorum || !may("SiteConfigService/UpdateSiteConfig") || localStorage.getItem(dismissal(status))) {
     return null;
   }
   const [sections, { securitySettings }, { gateways }] = await Promise.all(

@@ -22,14 +22,12 @@ import { id, sentence } from "./words.js";
 /** @typedef {import("./api.js").Failure} Failure */
 
 /**
- * Reads all sections. Brokers of older releases have none.
+ * Reads all sections.
  * @returns {Promise<Section[]>}
  */
-export function readSections() {
-  return ask("SiteConfigService/GetSiteConfig").then(
-    ({ config: { sections, etag } }) =>
-      sections.map((/** @type {Section} */ section) => ({ ...section, etag, catalog: sections })),
-    (failure) => failure.code === "unimplemented" ? [] : Promise.reject(failure));
+export async function readSections() {
+  const { config: { sections, etag } } = await ask("SiteConfigService/GetSiteConfig");
+  return sections.map((/** @type {Section} */ section) => ({ ...section, etag, catalog: sections }));
 }
 
 /** @param {string} name */

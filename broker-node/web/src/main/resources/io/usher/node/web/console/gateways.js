@@ -13,9 +13,6 @@ import { id, span } from "./words.js";
 
 /** @typedef {{ virtualIp: string, loadBalancer: string, holders: string[], standbys: string[] }} SharedAddress */
 
-// Gateways report themselves from this feature level on.
-const LEVEL = 4;
-
 /** @type {Record<string, [string, string]>} The level and the word. */
 const STATES = { STATE_UP: ["good", "up"], STATE_DOWN: ["bad", "down"], STATE_STOPPED: ["warning", "stopped"] };
 
@@ -40,27 +37,21 @@ const COLUMNS = [
   { head: "Certificates", cell: ({ certificates }) => lines(certificates.map(validity)) }
 ];
 
-/**
- * @param {unknown} choice
- * @param {{ status: { featureLevel: number } }} site
- * @returns {Promise<Gateway[] | null>} null if the site cannot know its gateways
- */
-export async function read(choice, { status }) {
-  return status.featureLevel < LEVEL ? null : (await ask("GatewayService/ListGateways")).gateways;
+/** @returns {Promise<Gateway[]>} */
+export async function read() {
+  return (await ask("GatewayService/ListGateways")).gateways;
 }
 
 /**
- * @param {Gateway[] | null} gateways
+ * @param {Gateway[]} gateways
  * @param {{ status: { sharedAddress?: SharedAddress } }} site
  */
 export function show(gateways, { status }) {
   return [
     heading("Gateways", offer("Add a gateway", addMachine("gateway"), "primary")),
-    remark("Each gateway reports to the brokers every 10 seconds. Gateways of earlier releases are not listed."),
+    remark("Each gateway reports to the brokers every 10 seconds."),
     sharedAddress(status.sharedAddress),
-    element("div", { class: "card" }, gateways
-      ? list(gateways)
-      : remark("Gateways are listed once the site's upgrade is finished with 'usher site upgrade'."))
+    element("div", { class: "card" }, list(gateways))
   ];
 }
 

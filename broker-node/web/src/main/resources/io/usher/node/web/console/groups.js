@@ -16,7 +16,7 @@ let known = Promise.resolve({ groups: [], truncated: true });
  * @param {() => boolean} [isForGroups]
  */
 export async function offerGroups(form, name, isForGroups = () => true) {
-  // The form works without them, as it must with a broker of an earlier release.
+  // The form works without them.
   known = ask("UserService/GetKnownGroups").catch(() => ({ groups: [], truncated: true }));
   const control = /** @type {HTMLInputElement} */ (form.querySelector(`#field-${name}`));
   const place = element("div", { class: "actions offered", role: "group", "aria-label": "Known groups" });

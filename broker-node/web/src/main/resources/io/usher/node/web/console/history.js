@@ -34,13 +34,7 @@ export async function readHistory(name, before) {
   if (before?.name === name && now() - before.time < KEPT) {
     return before;
   }
-  const { step, intervals } = await ask("LoadHistoryService/GetLoadHistory", { name }).catch((failure) => {
-    // During an upgrade, a portal may reach a broker of an earlier release.
-    if (failure.code !== "unimplemented") {
-      throw failure;
-    }
-    return { step: 0, intervals: [] };
-  });
+  const { step, intervals } = await ask("LoadHistoryService/GetLoadHistory", { name });
   return { name, time: now(), step, intervals };
 }
 

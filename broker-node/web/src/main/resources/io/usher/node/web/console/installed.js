@@ -50,6 +50,5 @@ export async function hostWarnings({ commandLine, pools, requiredLabels = [] }, 
   const application = chosen?.commandLine === commandLine ? chosen.id : "";
   return ask("ApplicationService/CheckApplication", { pools, commandLine, application, requiredLabels }).then(
     ({ warnings }) => warnings,
-    // Brokers of older releases have no such check.
-    (failure) => failure.code === "unimplemented" ? [] : [`Could not check the hosts: ${failure.message}.`]);
+    (failure) => [`Could not check the hosts: ${failure.message}.`]);
 }

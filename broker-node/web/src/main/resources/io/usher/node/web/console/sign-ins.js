@@ -53,7 +53,7 @@ function seesOnlyProblems() {
 /** @param {string} user */
 async function readAttempts(user) {
   return seesOnlyProblems()
-    ? (await ask("ReportService/ListSignInProblems", { user }).catch(withoutRecord))?.events
+    ? (await ask("ReportService/ListSignInProblems", { user })).events
     : latestEvents({ user, kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", ...FAILURES] }, WEEK, LATEST);
 }
 
@@ -63,7 +63,7 @@ export function isOnRecord({ signIns, events = [], isListed }) {
 }
 
 /**
- * The newest first; undefined where the caller may not read the access record, or the site has none.
+ * The newest first; undefined where the caller may not read the access record.
  * @param {{ user?: string, kinds: string[] }} wanted
  * @param {number} period in milliseconds
  * @param {number} pageSize
@@ -74,9 +74,7 @@ export async function latestEvents(wanted, period, pageSize) {
     return undefined;
   }
   const filter = { ...wanted, startTime: new Date(now() - period).toISOString() };
-  const recorded = await ask("ReportService/ListAccessEvents", { filter, newestFirst: true, pageSize })
-    .catch(withoutRecord);
-  return recorded?.events;
+  return (await ask("ReportService/ListAccessEvents", { filter, newestFirst: true, pageSize })).events;
 }
 
 /**
@@ -97,16 +95,6 @@ export function signInProblem(attempts) {
   }[latest.kind] ?? spoken(latest.detail);
   const outcome = latest.kind === "KIND_SECOND_FACTOR_MISSING" ? "is unfinished" : "failed";
   return state("warning", `The latest sign-in ${outcome} (${clock(latest.eventTime)}): ${reason}.`);
-}
-
-/**
- * A site below feature level 4 has no access record, and the rest of the page is still of use.
- * @param {{ code: string }} failure
- */
-function withoutRecord(failure) {
-  if (failure.code !== "failed_precondition" && failure.code !== "unimplemented") {
-    throw failure;
-  }
 }
 
 /**

@@ -104,8 +104,7 @@ public final class HostTable {
         String problem = host.getSessionHelperProblem();
         return Optional.of(
                 problem.isEmpty()
-                        ? "No session helper. Published applications on an xrdp host need it: upgrade the usher package"
-                                + " there and run 'usher host setup'. The site must be at feature level 4."
+                        ? "No session helper. Published applications on an xrdp host need it: run 'usher host setup' there."
                         : "No session helper: " + Cell.of(problem).text());
     }
 
@@ -120,9 +119,7 @@ public final class HostTable {
     }
 
     private static String sessions(Host host) {
-        // Brokers of earlier releases send no seat count.
-        int seats = host.getSeatCount() > 0 ? host.getSeatCount() : host.getEffectiveMaxSessions();
-        return counted(host, host.getSessionCount(), "/" + seats, PowerText.logins(host));
+        return counted(host, host.getSessionCount(), "/" + host.getSeatCount(), PowerText.logins(host));
     }
 
     /** Responses to changes carry no counts. They are recognized by zero seats, which no real host has. */

@@ -26,7 +26,7 @@ public final class SignInTable {
                         Column.of("EXPIRES", signIn -> Wording.time(signIn.getExpireTime()))));
     }
 
-    /** Sign-ins that began below feature level 4 have no such times. */
+    /** Sign-ins that were stored below feature level 4 have no such times. */
     private static String ago(Timestamp time, Instant now) {
         return time.equals(Timestamp.getDefaultInstance()) ? "" : Wording.age(time, now) + " ago";
     }

@@ -10,7 +10,7 @@ import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { IDLE, IdleTimer } from "./idle.js";
 import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
-import { obtainSeat, settledState } from "./launch.js";
+import { obtainSeat } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
 import { offerLogOff } from "./log-off.js";
 import { Logon, OTHER_HOST } from "./logon.js";
@@ -106,7 +106,7 @@ async function work(logon, idle, retries) {
       opening.sessionLost();
       dropPicture();
     }
-    seat = await seatAfter(seat, state)
+    seat = await obtainSeat(opening)
       .catch((error) => retries.mayBeUpgrading(error.code) ? seat : Promise.reject(error));
   }
 }
@@ -117,16 +117,6 @@ async function explain(seat, end) {
     await opening.refresh(seat);
   }
   return end;
-}
-
-// Where users may have several sessions, brokers below feature level 4 give the old one back only once it is free.
-async function seatAfter(seat, state) {
-  const next = await obtainSeat(opening);
-  if (state !== "connected" || next.session === seat.session) {
-    return next;
-  }
-  await settledState(seat, ["connected"], Infinity);
-  return obtainSeat(opening);
 }
 
 function settings() {

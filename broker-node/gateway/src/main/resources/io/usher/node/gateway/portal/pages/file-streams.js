@@ -11,9 +11,6 @@ import { FROM_HOST, TO_HOST } from "./session-helper.js";
  */
 /** @typedef {{ offset: number, length: number }} Part */
 
-/** The only length that helpers without keys can read. */
-const FIXED_PART_BYTES = 64 << 10;
-
 /**
  * @param {File} file
  * @param {Transfer} transfer
@@ -37,8 +34,7 @@ export function upload(file, transfer) {
 /** @type {(helper: SessionHelper, file: File, id: string, transfer: Transfer) => Promise<string>} */
 async function uploadRest(helper, file, id, transfer) {
   const { size } = file;
-  /** @type {Partial<Reply>} */
-  const state = helper.hasKeys ? await helper.request(TO_HOST, { type: "begin-upload", upload: id, size }) : {};
+  const state = await helper.request(TO_HOST, { type: "begin-upload", upload: id, size });
   let { name } = state;
   if (name === undefined) {
     const reader = new ReadAhead(file, state.offset ?? 0);
@@ -71,7 +67,7 @@ export async function describeFile(path, transfer) {
 export async function download({ path, size, version }, write, transfer) {
   let written = 0;
   await resuming(transfer, async (helper) => {
-    const key = helper.hasKeys ? (await helper.request(FROM_HOST, { type: "begin-download", path })).key : undefined;
+    const { key } = await helper.request(FROM_HOST, { type: "begin-download", path });
     await pipeline(helper, { offset: written, size }, transfer,
       async (part) => () => helper.request(FROM_HOST, { type: "read", path, ...part }, key),
       async (reply, { length }) => {
@@ -92,7 +88,7 @@ export async function download({ path, size, version }, write, transfer) {
  * @param {(part: Part) => Promise<() => Promise<Reply>>} prepare returns the function that sends the request
  * @param {(reply: Reply, part: Part) => unknown} onReply is called in order, and awaited
  */
-async function pipeline({ window, hasKeys }, { offset, size }, { signal, onProgress }, prepare, onReply) {
+async function pipeline({ window }, { offset, size }, { signal, onProgress }, prepare, onReply) {
   /** @type {{ part: Part, reply: Promise<Reply> }[]} */
   const open = [];
   let next = offset;
@@ -100,8 +96,8 @@ async function pipeline({ window, hasKeys }, { offset, size }, { signal, onProgr
   while (hasMore || open.length > 0) {
     signal.throwIfAborted();
     // Replies that wait for a slow disk count too.
-    if (hasMore && (open.length === 0 || hasKeys && window.admits(next - open[0].part.offset))) {
-      const part = { offset: next, length: Math.min(size - next, hasKeys ? window.partBytes : FIXED_PART_BYTES) };
+    if (hasMore && (open.length === 0 || window.admits(next - open[0].part.offset))) {
+      const part = { offset: next, length: Math.min(size - next, window.partBytes) };
       const send = await prepare(part);
       const onAnswer = window.sent(part.length, performance.now());
       const reply = send();

@@ -4,7 +4,6 @@
  */
 import { required } from "./elements.js";
 import { HomeFolder } from "./home-folder.js";
-import { wouldRestart } from "./home-transfers.js";
 import { dismiss, notify } from "./notice.js";
 import { Progress } from "./progress.js";
 import { text } from "./texts.js";
@@ -92,7 +91,7 @@ export function transferFiles({ files: provider, helperChannel }, { session, blo
 
 /** Whether connecting again would break a transfer. */
 export function isTransferring() {
-  return isUsingClipboard() || wouldRestart();
+  return isUsingClipboard();
 }
 
 /** Whether changing the desktop's clipboard would break a transfer. */

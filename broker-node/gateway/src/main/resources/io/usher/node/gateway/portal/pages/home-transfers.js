@@ -42,11 +42,6 @@ export function isMovingFiles() {
   return link !== undefined && !link.ended.aborted && [...running.values()].includes(link.session);
 }
 
-/** Whether connecting again would make an upload start over, as it does with helpers of earlier releases. */
-export function wouldRestart() {
-  return isMovingFiles() && running.has(UPLOAD) && !link?.helper.hasKeys;
-}
-
 /** @type {(session: string, files: File[]) => Promise<void>} */
 export async function uploadFiles(session, files) {
   dismiss("uploaded");

@@ -131,7 +131,7 @@ export class Logon {
 }
 
 /**
- * Gateways of earlier releases refuse these calls.
+ * A report that is refused must not end the logon.
  * @param {string} name
  * @param {object} request
  * @returns {Promise<Verdict>}

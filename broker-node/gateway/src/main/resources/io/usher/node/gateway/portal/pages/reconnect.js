@@ -116,7 +116,7 @@ async function stateAfterAgentStop(seat) {
 }
 
 /**
- * In doubt it is, since an administrator's disconnect must hold. Gateways of earlier releases refuse the call.
+ * In doubt it is, since an administrator's disconnect must hold.
  * @param {{ launch: string }} seat
  */
 async function isHostListening({ launch }) {

@@ -3,7 +3,7 @@ import { Reader, fourBytes, join, twoBytes } from "./ironrdp/bytes.js";
 import { TransferWindow } from "./transfer-window.js";
 
 /** @typedef {{ send(message: Uint8Array): void, onData(bytes: Uint8Array): void }} Channel */
-/** @typedef {{ printouts: string[], latest: string, hasKeys?: boolean }} Status */
+/** @typedef {{ printouts: string[], latest: string }} Status */
 /** @typedef {{ name: string, isFolder: boolean, size: number }} Entry */
 /** @typedef {Record<string, any> & { data: Uint8Array<ArrayBuffer> }} Reply */
 /**
@@ -38,8 +38,6 @@ export class SessionHelper {
   #unanswered = [];
   /** Shared by the transfers of the connection. */
   window = new TransferWindow();
-  /** Helpers of earlier releases have no keys, and take one request at a time. */
-  hasKeys = false;
   /** @type {(status: Status) => void} never called for a host without the helper */
   onStatus = () => {};
 
@@ -132,7 +130,6 @@ export class SessionHelper {
     if (fields.status) {
       // With another token, the helper has refused a request, and has dropped those behind it.
       reject(isSameToken ? [] : this.#unanswered.splice(0), "failed");
-      this.hasKeys = fields.status.hasKeys === true;
       this.onStatus(fields.status);
     } else if (fields.error) {
       reject(this.#unanswered.splice(0, 1), fields.error);

@@ -74,7 +74,7 @@ async function help() {
  */
 async function follow(request, accepted) {
   let answer = accepted;
-  // Agents of earlier releases repeat the used ticket, with which connecting fails.
+  // Sharing can end, or the screen be resized again, before a new ticket is used.
   for (let failures = 0; failures < MAX_FAILURES;) {
     const reason = await untilCrash(() => show(answer));
     const wasShown = required("curtain").hidden;

@@ -15,6 +15,7 @@ let ahead;
 
 function address(keyboard) {
   const query = new URLSearchParams({ keyboard, "time-zone": Intl.DateTimeFormat().resolvedOptions().timeZone });
+  // A gateway of 1.0.0 describes the host only on request.
   return new URL(`api/desktop?${query}&describe-host`, location.href.replace(/^http/, "ws")).href;
 }
 

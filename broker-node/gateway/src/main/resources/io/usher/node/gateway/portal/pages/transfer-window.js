@@ -4,7 +4,7 @@
  */
 
 const TARGET_DELAY = 50;
-/** One part of earlier releases, so that an erratic line is not slower than with them. */
+/** A floor, so that an erratic line does not shrink the window to nothing. */
 const MIN_BYTES = 64 << 10;
 const MAX_BYTES = 4 << 20;
 /** A key cannot overtake a part, so each should take only this many milliseconds of the line. */

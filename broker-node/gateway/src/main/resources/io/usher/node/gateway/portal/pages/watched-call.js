@@ -40,7 +40,7 @@ function startWatch() {
     socket.close();
     lost.abort();
   };
-  // A socket that never opens proves nothing: gateways of earlier releases and some proxies refuse it.
+  // A socket that never opens proves nothing: some proxies refuse it.
   socket.addEventListener("open", () => {
     socket.addEventListener("close", onLost);
     watchLiveness(socket, onLost, () => false);
