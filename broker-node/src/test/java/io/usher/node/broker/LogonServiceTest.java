@@ -147,7 +147,7 @@ class LogonServiceTest {
         assertThat(password.reason()).isEqualTo("NO_HOST_CHECKS_PASSWORDS");
         assertThat(logon.reason()).isEqualTo("HOST_PREPARES_NO_LOGONS");
         assertThat(List.of(password.code(), logon.code())).containsOnly(Status.Code.FAILED_PRECONDITION);
-        assertThatThrownBy(() -> shadow(session)).hasMessageContaining("needs xrdp, and an agent of this release");
+        assertThatThrownBy(() -> shadow(session)).hasMessageContaining("needs xrdp, and an agent with");
         assertThat(Errors.of(() -> shadow("sessions/s-999-0")).reason()).isEqualTo("SESSION_NOT_FOUND");
     }
 

@@ -15,8 +15,7 @@ import java.util.Optional;
  * The key pair of an agent for sealed tickets, new at each start and kept in memory only.
  *
  * <p>The public half is also the agent's instance id. Both have to be random, new at each start and known to all
- * brokers for as long as the registration lasts; a separate id would have to be stored beside the key. The instance id
- * of agents of the previous release is a UUID, not a key; these agents get signed tickets. Immutable.
+ * brokers for as long as the registration lasts; a separate id would have to be stored beside the key. Immutable.
  */
 public final class HostKey {
     private static final PrivateKey PROBE = generate().privateKey;

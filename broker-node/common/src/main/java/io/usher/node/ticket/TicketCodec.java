@@ -56,7 +56,7 @@ public final class TicketCodec {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(all.array());
     }
 
-    /** Marks a ticket for an .rdp file, whose client may connect several times. Older agents refuse such a text. */
+    /** Marks a ticket for an .rdp file, whose client may connect several times. */
     public static String forFile(String ticket) {
         return ticket + FILE_MARK;
     }

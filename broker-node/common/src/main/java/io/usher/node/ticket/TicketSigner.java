@@ -5,8 +5,9 @@ import java.security.PrivateKey;
 import java.security.Signature;
 
 /**
- * Signs tickets with one broker's key, for agents that cannot verify a seal. A signature takes about a millisecond, so
- * do not call this on an event loop or on the state machine thread. Thread-safe.
+ * Signs tickets with one broker's key, when it has no key of the host to seal them with: it may not have applied the
+ * host's registration yet. A signature takes about a millisecond, so do not call this on an event loop or on the state
+ * machine thread. Thread-safe.
  */
 public final class TicketSigner {
 

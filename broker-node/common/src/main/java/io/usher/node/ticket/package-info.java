@@ -1,8 +1,8 @@
 /**
  * Tickets: single-use permissions to enter one host, verified by that host without a broker.
  *
- * <p>Brokers seal them with {@link io.usher.node.ticket.TicketSeal}, and for agents of the previous release they sign
- * with {@link io.usher.node.ticket.TicketSigner}. Agents check with {@link io.usher.node.ticket.TicketVerifier}.
+ * <p>Brokers seal them with {@link io.usher.node.ticket.TicketSeal}, and sign those for which they lack the key of the
+ * host with {@link io.usher.node.ticket.TicketSigner}. Agents check with {@link io.usher.node.ticket.TicketVerifier}.
  */
 @NullMarked
 package io.usher.node.ticket;

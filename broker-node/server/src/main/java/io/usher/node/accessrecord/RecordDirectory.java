@@ -129,7 +129,7 @@ final class RecordDirectory {
     private DayFile extend(DayFile file, byte[] lines, long last) throws IOException {
         if (room.getAsLong() < lines.length) {
             throw new IOException("the disk is nearly full, and the rest is kept for the log; free some disk space, or"
-                    + " shorten the retention with 'usher security update'");
+                    + " shorten the retention with 'usher site config set security.access-record-retention=DAYS'");
         }
         Path path = root.resolve(file.name());
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -33,7 +33,7 @@ record AuditListing(ListAuditEntriesRequest request) {
             .map(StoredNames::of)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** A request without the newer fields accepts page tokens from brokers that predate them. */
+    /** Tokens pass between brokers during an upgrade, so the filters keep their form. */
     Page page() {
         List<String> filters = new ArrayList<>(List.of(
                 request.getIdentity(),

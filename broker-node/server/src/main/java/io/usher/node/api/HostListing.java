@@ -57,7 +57,7 @@ record HostListing(ListHostsRequest request, Optional<PoolId> pool, Optional<Pow
         return checks.result(() -> new HostListing(request, pool.get(), power.get()));
     }
 
-    /** A request without the newer fields accepts page tokens from brokers that predate them. */
+    /** Tokens pass between brokers during an upgrade, so the filters keep their form. */
     Page page() {
         List<String> filters =
                 new ArrayList<>(List.of(request.getPool(), request.getState().name()));

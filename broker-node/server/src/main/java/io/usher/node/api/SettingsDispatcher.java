@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.ImmediateObserver;
 import io.usher.node.api.error.StatusMapping;
@@ -23,7 +24,6 @@ import io.usher.proto.v1.UpdateSecuritySettingsResponse;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteRequest;
 import io.usher.proto.v1.UpdateSiteResponse;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -101,11 +101,8 @@ final class SettingsDispatcher {
     private void updateConfig(PreparedUpdate update, StreamObserver<Committed> observer) {
         calls.answer(
                 observer,
-                call -> call.read(Freshness.LINEARIZABLE, view -> Map.entry(view.config(), view.featureLevel()))
-                        .thenCompose(found -> call.submit(
-                                update.command(
-                                        found.value().getKey(), found.value().getValue()),
-                                "")));
+                call -> call.read(Freshness.LINEARIZABLE, BrokerView::config)
+                        .thenCompose(found -> call.submit(update.command(found.value()), "")));
     }
 
     private static <Q, R> Optional<StatusRuntimeException> answer(Q request, BiConsumer<Q, StreamObserver<R>> service) {

@@ -9,7 +9,6 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
@@ -56,8 +55,7 @@ final class SampleLog {
     private record Entry(CommandContext context, Command command) {}
 
     SampleLog() {
-        commit(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
-        commit(new RaiseFeatureLevel(FeatureLevel.highest()));
+        commit(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         commit(new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
         publish("desktop", ResourceKind.DESKTOP, "");
         publish("writer", ResourceKind.APPLICATION, "writer");

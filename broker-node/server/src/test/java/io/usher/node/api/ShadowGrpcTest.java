@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.HostId;
@@ -95,7 +96,7 @@ class ShadowGrpcTest extends SignedInSite {
 
     @Test
     void aSiteThatCannotRecordTheAnswerAsksNobody() {
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
+        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         broker.apply(new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
         addHost("office-1", "office");
         publish("office", Resource.newBuilder().addPools("pools/office"));

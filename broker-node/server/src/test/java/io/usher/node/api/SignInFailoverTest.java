@@ -13,7 +13,6 @@ import io.grpc.Status.Code;
 import io.grpc.stub.MetadataUtils;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
@@ -60,8 +59,7 @@ class SignInFailoverTest {
     private volatile Instant clock = Instant.EPOCH;
 
     SignInFailoverTest() throws IOException {
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
+        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         Calls calls = new Calls(broker, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS, () -> clock);
         server = ApiServer.start(
                 new ApiServerSettings(

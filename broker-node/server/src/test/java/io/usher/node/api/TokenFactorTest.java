@@ -8,7 +8,6 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.usher.client.ChannelSettings;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
@@ -46,8 +45,7 @@ class TokenFactorTest {
     @Test
     void aTokenCountsOnlyWithAClaimOfASecondFactor() throws Exception {
         LocalReplicatedBroker broker = new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
+        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         Calls calls = new Calls(broker, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
         AtomicBoolean hasCaughtUp = new AtomicBoolean(true);
         try (LocalIssuer issuer = new LocalIssuer();
@@ -80,7 +78,7 @@ class TokenFactorTest {
                     new SecondFactorPolicy(true, Optional.empty(), List.of(), List.of("amr=mfa", "acr=gold"));
             broker.apply(new UpdateSecuritySettings(Optional.empty(), SecuritySettings.DEFAULTS.with(policy)));
 
-            assertThat(Errors.of(() -> whoIs(server, password)).message()).contains("--second-factor-claims");
+            assertThat(Errors.of(() -> whoIs(server, password)).message()).contains("security.second-factor-claims");
             assertThat(Errors.of(() -> whoIs(server, issuer.tokenWith("amr", 7)))
                             .reason())
                     .isEqualTo("UNAUTHENTICATED");

@@ -7,7 +7,6 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
@@ -99,14 +98,13 @@ public class BrokerMetricsTest {
     /** The session is adopted, so that the site needs no resource. */
     private static Command[] unreachableHost() {
         HostId host = new HostId("h1");
-        LogPosition adopted = new LogPosition(5, 0);
+        LogPosition adopted = new LogPosition(4, 0);
         SessionId session = new SessionId(adopted.derived(1));
         InventoryEntry entry = new InventoryEntry("10", Optional.empty(), new UserName("anna"), ObservedState.ACTIVE);
         return new Command[] {
-            new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS),
-            new RaiseFeatureLevel(FeatureLevel.HEALTH),
+            new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()),
             new RegisterHost(host, new PoolId("office"), "agent", "h1:3389", HostSettings.DEFAULTS),
-            new ReportInventory(host, new HostIncarnation(new LogPosition(4, 0)), 1, LogPosition.NONE, List.of(entry)),
+            new ReportInventory(host, new HostIncarnation(new LogPosition(3, 0)), 1, LogPosition.NONE, List.of(entry)),
             new ReportLogon(
                     session, new Fence(adopted), LogonOutcome.SUCCEEDED, "", Optional.of(Duration.ofMillis(1_500))),
             new ReportLogon(session, new Fence(adopted), LogonOutcome.UNREACHABLE, "", Optional.empty())

@@ -3,7 +3,6 @@ package io.usher.node.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.StartRotation;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
@@ -68,8 +67,7 @@ class RotationDriverTest {
             }
         }
         List.of(FIRST, SECOND, THIRD).forEach(this::restart);
-        log.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        log.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+        log.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         log.apply(new StartRotation());
     }
 

@@ -115,9 +115,7 @@ public final class AgentNotices implements AutoCloseable {
         }
         if (!names.equals(calls.names())) {
             names = calls.names();
-            AgentMapping.userNames(names)
-                    .ifPresent(announced ->
-                            tell(view -> ConnectResponse.newBuilder().setUserNames(announced)));
+            tell(view -> ConnectResponse.newBuilder().setUserNames(AgentMapping.userNames(view.names())));
         }
         if (!Collections.disjoint(changes, OF_BROKERS)) {
             tell(view -> ConnectResponse.newBuilder().setBrokers(AgentMapping.brokers(view)));

@@ -149,7 +149,7 @@ public final class AgentTakeover {
         }
         // Another agent has registered meanwhile.
         boolean isSucceeded = answer.equals(new PingAnswer.RegisterAgain(RefusalReason.STALE_INCARNATION));
-        // Otherwise the host is lost or removed, or a primary of the previous release took the query for a ping.
+        // Otherwise the host is lost or removed.
         return isSucceeded ? Duration.ZERO : speaker.gone();
     }
 

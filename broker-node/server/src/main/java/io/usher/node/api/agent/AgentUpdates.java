@@ -13,14 +13,15 @@ final class AgentUpdates {
 
     /** Returns the messages that update an agent from the answer to its registration to the current state. */
     static List<ConnectResponse> since(ConnectResponse.Registered registered, BrokerView view) {
-        ConnectResponse.Registered.Builder now =
-                registered.toBuilder().setTicketKeys(AgentMapping.keys(view)).setBrokers(AgentMapping.brokers(view));
-        AgentMapping.userNames(view.names()).ifPresent(now::setUserNames);
+        ConnectResponse.Registered.Builder now = registered.toBuilder()
+                .setTicketKeys(AgentMapping.keys(view))
+                .setBrokers(AgentMapping.brokers(view))
+                .setUserNames(AgentMapping.userNames(view.names()));
         List<ConnectResponse> news = new ArrayList<>();
         if (!now.getBrokers().equals(registered.getBrokers())) {
             news.add(ConnectResponse.newBuilder().setBrokers(now.getBrokers()).build());
         }
-        if (!now.getUserNames().equals(registered.getUserNames()) || now.hasUserNames() != registered.hasUserNames()) {
+        if (!now.getUserNames().equals(registered.getUserNames())) {
             news.add(ConnectResponse.newBuilder()
                     .setUserNames(now.getUserNames())
                     .build());

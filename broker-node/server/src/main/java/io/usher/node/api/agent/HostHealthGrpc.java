@@ -90,7 +90,7 @@ public final class HostHealthGrpc extends HostHealthServiceGrpc.HostHealthServic
     private static Step.Builder withoutAnswer(Answer answer) {
         Step.Builder step = Step.newBuilder().setName("agent").setDetail(answer.getFailure());
         return answer.getOutcome() == Answer.Outcome.OUTCOME_IMPOSSIBLE
-                ? step.setResult(Step.Result.RESULT_WARNING).setRemedy("upgrade the usher package on the host")
+                ? step.setResult(Step.Result.RESULT_WARNING)
                 : step.setResult(Step.Result.RESULT_FAILED)
                         .setRemedy("check that the machine runs, and 'systemctl status usher-agent' on it");
     }

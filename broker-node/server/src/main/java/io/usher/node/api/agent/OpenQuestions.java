@@ -78,9 +78,7 @@ final class OpenQuestions {
     /** Asks about applications; empty if the agent gives no usable answer. */
     CompletionStage<Optional<SurveyReply>> survey(HostId host, ApplicationQuestion question) {
         Register known = registration;
-        // Of the older agents, only simulated ones prepare no logons.
-        boolean isOutdated = !known.hasListsApplications() && known.getPreparesLogons();
-        String problem = isOutdated ? "its agent runs an older release" : known.getSessionHelperProblem();
+        String problem = known.getSessionHelperProblem();
         if (!known.getListsApplications()) {
             return CompletableFuture.completedFuture(Optional.of(new SurveyReply(host, Optional.empty(), problem)));
         }
@@ -98,14 +96,13 @@ final class OpenQuestions {
             case CHECK_PASSWORD -> ask(question, registration.getChecksPasswords(), passwords);
             case CHECK_ACCOUNT -> ask(question, registration.getChecksAccounts(), passwords);
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
-            // Older agents that prepare logons refuse a question that they do not know.
+            // A simulated agent has no session host to check, and prepares no logons either.
             case CHECK_HOST -> ask(question, registration.getPreparesLogons(), applications);
             case SHADOW ->
                 registration.getSharesScreens()
                         ? ask(question, true, shadows)
                         : CompletableFuture.completedFuture(failure(
-                                Outcome.OUTCOME_IMPOSSIBLE,
-                                "its host needs xrdp, and an agent of this release with an RDP listener"));
+                                Outcome.OUTCOME_IMPOSSIBLE, "its host needs xrdp, and an agent with an RDP listener"));
             case PREPARE_LOGON, QUESTION_NOT_SET -> ask(question, registration.getPreparesLogons(), logons);
         };
     }
@@ -113,7 +110,7 @@ final class OpenQuestions {
     private CompletionStage<Answer> ask(Question question, boolean isSupported, Semaphore room) {
         if (!isSupported) {
             return CompletableFuture.completedFuture(
-                    failure(Outcome.OUTCOME_IMPOSSIBLE, "its agent is simulated, or runs an old release"));
+                    failure(Outcome.OUTCOME_IMPOSSIBLE, "its agent is simulated, or is not set up for this"));
         }
         if (!room.tryAcquire()) {
             return CompletableFuture.completedFuture(

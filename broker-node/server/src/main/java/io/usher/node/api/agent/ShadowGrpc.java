@@ -3,7 +3,6 @@ package io.usher.node.api.agent;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.RecordShadow;
 import io.usher.core.command.Refusal.Detail;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.resource.Route;
@@ -93,16 +92,10 @@ public final class ShadowGrpc extends ShadowServiceGrpc.ShadowServiceImplBase {
                 .filter(session -> session.state() != SessionState.ENDED)
                 .flatMap(session -> view.host(session.host())
                         .map(host -> new Target(
-                                host.id(),
-                                session.user().value(),
-                                endpoints(view, session, host),
-                                obstacle(view, host))));
+                                host.id(), session.user().value(), endpoints(view, session, host), obstacle(host))));
     }
 
-    private static Optional<String> obstacle(BrokerView view, Host host) {
-        if (!view.featureLevel().covers(FeatureLevel.SECURITY)) {
-            return Optional.of("the site is below feature level 4; finish the upgrade");
-        }
+    private static Optional<String> obstacle(Host host) {
         return host.settings().agentlessAddress().map(address -> "its host is agentless; this needs an agent and xrdp");
     }
 

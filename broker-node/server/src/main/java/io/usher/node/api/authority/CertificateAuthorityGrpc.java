@@ -6,7 +6,6 @@ import io.usher.core.command.SkipRenewals;
 import io.usher.core.command.StartRotation;
 import io.usher.core.decide.authority.Holders;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.VerifiedCertificate;
@@ -111,8 +110,7 @@ public final class CertificateAuthorityGrpc
     /** The site has no list of its gateways and people, so it can miss only hosts and the caller. */
     private static List<String> lockedOut(BrokerView view, Optional<X509Certificate> caller) {
         List<String> unknown = new ArrayList<>();
-        if (!view.featureLevel().covers(FeatureLevel.SECURITY)
-                || view.security().rotations().inProgress().isPresent()) {
+        if (view.security().rotations().inProgress().isPresent()) {
             // The core has the better answer.
             return unknown;
         }

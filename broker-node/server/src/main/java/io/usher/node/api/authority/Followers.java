@@ -8,7 +8,6 @@ import io.usher.core.model.authority.NewAuthorities;
 import io.usher.core.model.authority.RenewedKey;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.authority.RotationPhase;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.access.VerifiedCertificate;
@@ -46,14 +45,14 @@ final class Followers {
     }
 
     /**
-     * @param isUnrecorded whether the site could record the key of the caller, and has not
+     * @param isUnrecorded whether the site has yet to record the key of the caller
      * @param isAwaited whether the rotation waits for the caller
      */
     private record Standing(Optional<Rotation> latest, boolean isUnrecorded, boolean isAwaited) {
 
         static Standing of(BrokerView view, Optional<ShownHolder> caller) {
             Optional<Rotation> latest = view.security().rotations().latest();
-            if (caller.isEmpty() || !view.featureLevel().covers(FeatureLevel.SECURITY)) {
+            if (caller.isEmpty()) {
                 return new Standing(latest, false, false);
             }
             boolean isKnown = caller.get().isOneOf(new Holders(view, view.now()));

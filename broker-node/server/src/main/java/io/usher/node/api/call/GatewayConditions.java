@@ -11,8 +11,8 @@ import io.usher.proto.v1.SiteCondition;
 import java.util.List;
 
 /**
- * The conditions that gateways have lately reported to this broker. They stay out of the log, so they need neither a
- * quorum nor a feature level. Thread-safe.
+ * The conditions that gateways have lately reported to this broker. They stay out of the log, so they need no quorum.
+ * Thread-safe.
  */
 public final class GatewayConditions {
     private static final int MAX_OF_A_GATEWAY = 8;

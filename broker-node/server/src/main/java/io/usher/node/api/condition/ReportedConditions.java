@@ -14,15 +14,13 @@ import java.util.stream.Stream;
 public record ReportedConditions(List<BrokerStatus> brokers) {
     private static final String GATEWAYS = "gateways/";
 
-    /** Returns what brokers say about themselves. One of an earlier release has only texts. */
+    /** Returns what brokers say about themselves. */
     public List<Condition> ofBrokers() {
         List<Condition> found = new ArrayList<>();
         for (BrokerStatus broker : brokers) {
             String name = "brokers/" + broker.getBroker();
             if (!broker.getError().isEmpty()) {
                 found.add(ConditionType.BROKER_UNREACHABLE.of(name, broker.getError()));
-            } else if (broker.getConditionsCount() == 0) {
-                broker.getWarningsList().forEach(text -> found.add(ConditionType.OTHER.of(name, text)));
             } else {
                 reported(broker).filter(own -> own.subject().equals(name)).forEach(found::add);
             }

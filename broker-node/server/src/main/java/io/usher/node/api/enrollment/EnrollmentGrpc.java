@@ -55,7 +55,6 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
     private final Enrollments enrollments;
     private final Renewals renewals;
     private final CredentialCalls credentials;
-    private final CertificateRevocation revocations;
 
     /** @param directory empty for a broker whose certificates come from elsewhere: it refuses these calls */
     public EnrollmentGrpc(Calls calls, Optional<TlsDirectory> directory, OwnSite site, Clock clock) {
@@ -63,7 +62,6 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
         this.directory = directory;
         this.site = site;
         this.enrollments = new Enrollments(site, clock, calls.quotas());
-        this.revocations = new CertificateRevocation(calls.clocks());
         this.renewals = new Renewals(clock, calls.quotas());
         this.credentials = new CredentialCalls(site.id(), calls::logTime, clock);
     }
@@ -140,10 +138,10 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
             RevokeCertificatesRequest request, StreamObserver<RevokeCertificatesResponse> observer) {
         calls.answer(request, observer, call -> {
             authority();
-            RevokeCertificates command = JoinTokenMapping.toCommand(request);
+            RevokeCertificates command =
+                    JoinTokenMapping.toCommand(request, calls.clocks().now());
             return Lockouts.check(call, command, request)
-                    .thenCompose(warnings -> revocations
-                            .revoke(call, command, request.getRequestId())
+                    .thenCompose(warnings -> call.submit(command, request.getRequestId())
                             .thenApply(committed -> RevokeCertificatesResponse.newBuilder()
                                     .setHeader(call.header(committed))
                                     .addAllWarnings(warnings)

@@ -6,7 +6,6 @@ import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
@@ -63,7 +62,7 @@ final class Enrollments {
     }
 
     /** The site state needed to decide an enrollment request. */
-    private record Known(Optional<JoinToken> token, RoleTable roles, FeatureLevel level, LogTime now) {}
+    private record Known(Optional<JoinToken> token, RoleTable roles, LogTime now) {}
 
     CompletionStage<EnrollResponse> enroll(Call call, EnrollRequest request, SiteAuthority authority) {
         String address = ClientAddress.current();
@@ -74,11 +73,7 @@ final class Enrollments {
         PresentedToken presented = PresentedToken.of(request);
         return call.read(
                         Freshness.LINEARIZABLE,
-                        view -> new Known(
-                                view.security().joinToken(presented.id()),
-                                view.roles(),
-                                view.featureLevel(),
-                                view.now()))
+                        view -> new Known(view.security().joinToken(presented.id()), view.roles(), view.now()))
                 .thenCompose(found -> {
                     JoinToken token = valid(call, found.value(), presented, address);
                     return redeem(call.inNameOf(origin(token, address)), request, found.value(), authority);
@@ -146,9 +141,7 @@ final class Enrollments {
         Holder holder = joinRequest.holder(token.settings());
         Optional<PoolId> pool = joinRequest.pool(token);
         requireNobodyElse(holder, token.settings().purpose(), known.roles());
-        Optional<String> key = known.level().covers(FeatureLevel.SECURITY)
-                ? Optional.of(JoinRequest.sha256(joinRequest.key()))
-                : Optional.empty();
+        Optional<String> key = Optional.of(JoinRequest.sha256(joinRequest.key()));
         RedeemJoinToken command = new RedeemJoinToken(token.id(), token.secretSha256(), holder.commonName(), pool, key);
         return call.submit(command, request.getRequestId())
                 .thenCompose(joined -> withPool(call, pool)

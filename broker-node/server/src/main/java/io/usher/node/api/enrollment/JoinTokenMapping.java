@@ -21,6 +21,7 @@ import io.usher.proto.v1.CreateJoinTokenRequest;
 import io.usher.proto.v1.JoinToken;
 import io.usher.proto.v1.RevokeCertificatesRequest;
 import io.usher.proto.v1.RevokeJoinTokenRequest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -108,14 +109,16 @@ final class JoinTokenMapping {
         return new RevokeJoinToken(checks.required("name", () -> Names.joinToken(request.getName())));
     }
 
-    static RevokeCertificates toCommand(RevokeCertificatesRequest request) {
+    /** @param now the clock, so that the revocation also covers certificates that are dated ahead of log time */
+    static RevokeCertificates toCommand(RevokeCertificatesRequest request, Instant now) {
         FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
         Supplier<String> unit = checks.check("purpose", () -> unit(PURPOSES.toCore(request.getPurpose())));
         if (request.getId().isEmpty()) {
             checks.violate("id", "must specify whose certificates to revoke");
         }
         String known = checks.result(unit);
-        return checks.required("id", () -> new RevokeCertificates("cn:" + request.getId(), "ou:" + known));
+        Optional<LogTime> clock = Optional.of(new LogTime(now.toEpochMilli()));
+        return checks.required("id", () -> new RevokeCertificates("cn:" + request.getId(), "ou:" + known, clock));
     }
 
     private static String unit(JoinPurpose purpose) {

@@ -26,17 +26,10 @@ record Permit(Dates dates) {
     /** If log time is behind by more, it is log time that is wrong rather than the clock. */
     private static final Duration MOST_BACKDATED = Duration.ofDays(7);
 
-    /** Returns the permit for a site below feature level 4, where the clock decides. */
-    static Permit at(Instant now) {
-        return new Permit(new Dates(now, Instant.MAX, Optional.empty()));
-    }
-
-    /** Returns the permit in a reply. Below feature level 4 replies have none. */
+    /** Returns the permit in the reply to an accepted enrollment or renewal. */
     static Permit of(Reply reply, Clock clock) {
         Instant now = clock.instant();
-        if (!(reply instanceof CertificatePermitted permitted)) {
-            return at(now);
-        }
+        CertificatePermitted permitted = (CertificatePermitted) reply;
         Instant issued = Instant.ofEpochMilli(permitted.issued().epochMillis());
         // Valid from the earlier of the two, so that it works at once whichever of them is ahead.
         Instant from = Collections.max(List.of(Collections.min(List.of(issued, now)), now.minus(MOST_BACKDATED)));

@@ -14,7 +14,7 @@ final class FactorErrors {
     static Map<String, Row> rows() {
         return Map.of(
                 "SECOND_FACTOR_REQUIRED",
-                row("this site requires a second factor; sign in at a portal of the current release and show one"),
+                row("this site requires a second factor; sign in at a portal and show one"),
                 "SECOND_FACTOR_LOCKED",
                 row("too many wrong codes; try again in {seconds} seconds, or use a passkey"),
                 "SECOND_FACTOR_ENROLLMENT_CLOSED",

@@ -19,11 +19,10 @@ final class RotationErrors {
                 "ROTATION_IN_OTHER_PHASE",
                 row("no rotation of the site's CA is in the phase {expected}; 'usher ca status' shows how far it is"),
                 "ROTATION_LOCKS_OUT",
-                row("a rotation would lock out {holders}, whose keys the site has not recorded; upgrade and start"
-                        + " them, or add --force and have them join again"),
+                row("a rotation would lock out {holders}, whose keys the site has not recorded; start them, or"
+                        + " add --force and have them join again"),
                 "REVOCATION_INCOMPLETE",
-                row("the latest certificates are still valid, because log time is {difference} the broker's clock;"
-                        + " run 'usher site upgrade', then revoke them again"),
+                row("the latest certificates are still valid; revoke them again"),
                 "CREDENTIAL_EXISTS",
                 new Row(
                         Code.ALREADY_EXISTS,

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps gateways from getting a desktop for a user who has not shown a second factor. That covers RDP by a bare name,
- * and portals of earlier releases: neither presents a sign-in.
+ * which presents no sign-in.
  */
 public final class SecondFactorGate {
 
@@ -60,7 +60,7 @@ public final class SecondFactorGate {
                 });
     }
 
-    /** Tells the creator of a sign-in that it waits for a second factor. Portals of earlier releases stop there. */
+    /** Tells the creator of a sign-in that it waits for a second factor. */
     public static CompletionStage<?> requireNotWaiting(Calls calls, Call call, String tokenSha256) {
         return calls.awaitSecondFactorPolicy(call)
                 .thenCompose(policy -> policy.required()

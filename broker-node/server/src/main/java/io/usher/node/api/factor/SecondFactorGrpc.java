@@ -7,7 +7,6 @@ import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.VerifySecondFactor;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.factor.UserFactors;
@@ -220,9 +219,8 @@ public final class SecondFactorGrpc extends SecondFactorServiceGrpc.SecondFactor
             String link = SignInToken.sha256(request.getLinkSecret());
             boolean isOperator = !Caller.current().hasAny(AccessTable.ADMINISTRATORS);
             return staff.guard(call, "resetting the second factors of a staff member", user)
-                    .thenCompose(allowed -> call.hasFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION))
-                    .thenCompose(isSupported -> call.submit(
-                            new ResetSecondFactors(user, link, isOperator && isSupported), request.getRequestId()))
+                    .thenCompose(allowed ->
+                            call.submit(new ResetSecondFactors(user, link, isOperator), request.getRequestId()))
                     .thenApply(committed -> ResetSecondFactorsResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());

@@ -2,7 +2,6 @@ package io.usher.node.api.gateway;
 
 import com.google.common.hash.Hashing;
 import io.grpc.stub.StreamObserver;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.state.BrokerView;
@@ -126,21 +125,13 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
             return call.read(Freshness.LINEARIZABLE, BrokerView::config)
                     .thenCompose(found -> sections(found.value(), request, access)
                             .thenApply(response -> response.setHeader(call.header(found))))
-                    .thenCombine(exchange(call, id, request), (response, pending) -> {
+                    .thenCombine(tests.exchange(call, Names.of(id), request.getOutcomesList()), (response, pending) -> {
                         pending.stream()
                                 .filter(test -> access.sections().contains(test.getSection()))
                                 .forEach(response::addTests);
                         return response.build();
                     });
         });
-    }
-
-    /** Below the feature level, the primary may be of a release that has no tests. */
-    private CompletionStage<List<GatewayTestJob>> exchange(Call call, GatewayId id, SyncGatewayConfigRequest request) {
-        return call.read(Freshness.STALE, BrokerView::featureLevel)
-                .thenCompose(level -> level.value().covers(FeatureLevel.SITE_CONFIG)
-                        ? tests.exchange(call, Names.of(id), request.getOutcomesList())
-                        : CompletableFuture.completedFuture(List.of()));
     }
 
     private CompletionStage<SyncGatewayConfigResponse.Builder> sections(

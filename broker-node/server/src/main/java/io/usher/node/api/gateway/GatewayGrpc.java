@@ -2,14 +2,11 @@ package io.usher.node.api.gateway;
 
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.RemoveGateway;
-import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.Caller;
-import io.usher.node.api.caller.Identity;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
-import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.ListGatewaysRequest;
 import io.usher.proto.v1.ListGatewaysResponse;
@@ -58,16 +55,10 @@ public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase
     @Override
     public void registerGateway(RegisterGatewayRequest request, StreamObserver<RegisterGatewayResponse> observer) {
         calls.answer(observer, call -> {
-            Identity caller = Caller.current().identity();
-            return call.read(Freshness.STALE, BrokerView::featureLevel)
-                    .thenCompose(level -> {
-                        var command = GatewayMapping.toCommand(request, caller, level.value());
-                        calls.gatewayConditions()
-                                .report(
-                                        Names.of(command.id()),
-                                        request.getStopping() ? List.of() : request.getConditionsList());
-                        return call.submit(command);
-                    })
+            var command = GatewayMapping.toCommand(request, Caller.current().identity());
+            calls.gatewayConditions()
+                    .report(Names.of(command.id()), request.getStopping() ? List.of() : request.getConditionsList());
+            return call.submit(command)
                     .thenApply(committed -> RegisterGatewayResponse.newBuilder()
                             .setHeader(call.header(Call.accepted(committed)))
                             .build());

@@ -3,7 +3,6 @@ package io.usher.node.api.gateway;
 import io.usher.core.command.RegisterGateway;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.CertificateUse;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayCertificate;
@@ -46,7 +45,7 @@ final class GatewayMapping {
         return hasJoined ? new GatewayId(caller.user()) : Names.gateway(name);
     }
 
-    static RegisterGateway toCommand(RegisterGatewayRequest request, Identity caller, FeatureLevel level) {
+    static RegisterGateway toCommand(RegisterGatewayRequest request, Identity caller) {
         io.usher.proto.v1.Gateway given = request.getGateway();
         FieldChecks checks = new FieldChecks();
         Supplier<GatewayId> id = checks.check("gateway.name", () -> id(given.getName(), caller));
@@ -59,11 +58,8 @@ final class GatewayMapping {
                         given.getCertificatesList().stream()
                                 .map(GatewayMapping::toCore)
                                 .toList(),
-                        given.hasVirtualIp() && level.covers(FeatureLevel.SHARED_ADDRESS)
-                                ? Optional.of(toCore(given.getVirtualIp(), level))
-                                : Optional.empty(),
+                        given.hasVirtualIp() ? Optional.of(toCore(given.getVirtualIp())) : Optional.empty(),
                         given.getSectionsList().stream()
-                                .filter(status -> level.covers(FeatureLevel.SITE_CONFIG))
                                 .map(GatewayMapping::toCore)
                                 .toList()));
         return checks.result(() -> new RegisterGateway(id.get(), profile.get(), request.getStopping()));
@@ -78,13 +74,12 @@ final class GatewayMapping {
         return new SectionStatus(given.getSection(), given.getOverridden(), given.getProblem());
     }
 
-    private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given, FeatureLevel level) {
+    private static VirtualIpStatus toCore(io.usher.proto.v1.VirtualIpStatus given) {
         return new VirtualIpStatus(
                 VIRTUAL_IP_STATES.toCore(given.getState()),
                 given.getSubnetsList().stream().map(AddressRange::new).toList(),
                 Times.duration(given.getHeld()),
                 given.getAddressesList().stream()
-                        .filter(address -> level.covers(FeatureLevel.UNICAST_VRRP))
                         .map(address -> new AddressRange(VirtualIps.requireValid(address)))
                         .toList());
     }

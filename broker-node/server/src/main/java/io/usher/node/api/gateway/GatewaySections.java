@@ -2,7 +2,6 @@ package io.usher.node.api.gateway;
 
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.Gateway;
-import io.usher.core.model.gateway.SectionStatus;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.configstore.ConfigStore;
@@ -11,7 +10,6 @@ import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
 import io.usher.node.siteconfig.section.HostAccountsSection;
 import io.usher.node.siteconfig.section.OidcSection;
-import io.usher.node.siteconfig.section.SiteSections;
 import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigMachine.State;
 import java.util.List;
@@ -33,7 +31,7 @@ final class GatewaySections {
     /** Returns the gateways that override a section, and the running ones that cannot apply one. */
     static List<SiteConfigMachine> exceptions(BrokerView view) {
         return view.gateways().all().stream()
-                .flatMap(gateway -> statuses(view, gateway).stream()
+                .flatMap(gateway -> gateway.profile().sections().stream()
                         .filter(status -> status.overridden()
                                 || (gateway.isUp() && !status.problem().isEmpty()))
                         .map(status -> SiteConfigMachine.newBuilder()
@@ -42,20 +40,6 @@ final class GatewaySections {
                                 .setState(status.overridden() ? State.STATE_OVERRIDDEN : State.STATE_FAILED)
                                 .setDetail(status.overridden() ? "gateway.yaml" : status.problem())
                                 .build()))
-                .toList();
-    }
-
-    /** A gateway of an earlier release reports no section, and ignores all that are set. */
-    static List<SectionStatus> statuses(BrokerView view, Gateway gateway) {
-        if (!gateway.profile().sections().isEmpty()) {
-            return gateway.profile().sections();
-        }
-        boolean hasPortal = !gateway.profile().portalAddress().isEmpty();
-        return SiteSections.CATALOG.sections().stream()
-                .filter(section -> section.readers().contains(ConfigSection.Reader.GATEWAYS)
-                        || (hasPortal && section.readers().contains(ConfigSection.Reader.PORTALS)))
-                .filter(section -> isSet(view.config(), section))
-                .map(section -> new SectionStatus(section.id(), false, "its version reads only its file; upgrade it"))
                 .toList();
     }
 

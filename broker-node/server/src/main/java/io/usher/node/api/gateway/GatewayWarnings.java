@@ -33,7 +33,7 @@ public final class GatewayWarnings {
             for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
                 found.add(ConditionType.CERTIFICATE.of(name, expiry(gateway, certificate, view.now())));
             }
-            GatewaySections.statuses(view, gateway).stream()
+            gateway.profile().sections().stream()
                     .filter(status -> gateway.isUp() && !status.problem().isEmpty())
                     .map(status -> "gateway " + gateway.id() + " cannot apply the site's " + status.section()
                             + " settings: " + status.problem())

@@ -1,6 +1,5 @@
 package io.usher.node.api.gateway;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.PortalLinks;
 import io.usher.node.pki.PemContents;
@@ -34,9 +33,7 @@ public final class SharedCertificates {
     /** Only administrators choose the names: the address, and the host in links to the portal. */
     static Optional<SharedCertificate> wanted(BrokerView view, Instant now) {
         return view.sharedAddress().map(address -> {
-            String url = view.featureLevel().covers(FeatureLevel.PORTAL_NAME)
-                    ? PortalLinks.url(view)
-                    : view.securitySettings().portalUrl();
+            String url = PortalLinks.url(view);
             String host = url.replaceAll("^https://\\[?|]?(:[0-9]+)?$", "");
             return SharedCertificate.at(
                     now, List.of(address.host(), host), Instant.ofEpochMilli(address.createdMillis()));

@@ -226,18 +226,15 @@ public final class AgentMapping {
                 .setLogTime(Times.of(view.now()))
                 .setTicketKeys(keys(view))
                 .setBrokers(brokers(view));
-        userNames(view.names()).ifPresent(builder::setUserNames);
-        return builder.build();
+        return builder.setUserNames(userNames(view.names())).build();
     }
 
-    /** Returns which names mean the same user; empty if names differ only in case, the default of agents. */
-    public static Optional<ConnectResponse.UserNames> userNames(NameForm names) {
-        return names.toTheLetter()
-                ? Optional.empty()
-                : Optional.of(ConnectResponse.UserNames.newBuilder()
-                        .setUserDomains(DomainMapping.toProto(names.domains()))
-                        .addAllDomainAliases(DomainMapping.aliases(names.domains()))
-                        .build());
+    /** Returns which names mean the same user. */
+    public static ConnectResponse.UserNames userNames(NameForm names) {
+        return ConnectResponse.UserNames.newBuilder()
+                .setUserDomains(DomainMapping.toProto(names.domains()))
+                .addAllDomainAliases(DomainMapping.aliases(names.domains()))
+                .build();
     }
 
     /** Returns the brokers that serve agents, with their addresses. */

@@ -57,10 +57,7 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
 
     /** Returns the assignment, including its ticket, with the requested formats. */
     public Assignment addTo(Assignment assignment, UserName user, Target target) {
-        boolean isForFile = target.host()
-                .filter(host -> host.registration().capabilities().acceptsFileTickets())
-                .isPresent();
-        String token = isForFile ? TicketCodec.forFile(assignment.getTicket()) : assignment.getTicket();
+        String token = TicketCodec.forFile(assignment.getTicket());
         Assignment.Builder builder = assignment.toBuilder();
         if (wanted.contains(AnswerFormat.ANSWER_FORMAT_LOAD_BALANCE_INFO)) {
             builder.setLoadBalanceInfo(token);

@@ -1,8 +1,6 @@
 package io.usher.node.api.mapping;
 
-import io.usher.core.model.broker.Site;
 import io.usher.core.model.security.DomainAlias;
-import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserDomains;
 import io.usher.node.api.field.FieldChecks;
 import java.util.List;
@@ -39,13 +37,6 @@ final class DomainMapping {
         return aliases.stream()
                 .map(alias -> new DomainAlias(alias.getAlias(), alias.getDomain()))
                 .toList();
-    }
-
-    /** Returns the setting of a site; nothing while it compares names unchanged. */
-    static io.usher.proto.v1.UserDomains toProto(Site site) {
-        return NameForm.of(site).toTheLetter()
-                ? io.usher.proto.v1.UserDomains.USER_DOMAINS_UNSPECIFIED
-                : toProto(site.settings().userDomains());
     }
 
     static io.usher.proto.v1.UserDomains toProto(UserDomains domains) {

@@ -93,7 +93,7 @@ public final class SiteMapping {
                 .setHostWeight(hosts.weight().orElse(0))
                 .setMaxSessionsPerHost(hosts.maxSessions().orElse(0))
                 .addAllClientZones(LabelMapping.zonesToProto(site.settings().clientZones()))
-                .setUserDomains(DomainMapping.toProto(site))
+                .setUserDomains(DomainMapping.toProto(site.settings().userDomains()))
                 .addAllDomainAliases(DomainMapping.aliases(site.settings().userDomains()))
                 .setFeatureLevel(site.featureLevel().value())
                 .setEtag(PoolMapping.etag(site.changed()));

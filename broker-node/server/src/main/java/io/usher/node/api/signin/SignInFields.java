@@ -20,7 +20,7 @@ public final class SignInFields {
     /**
      * Returns where a portal's visitor is. The gateway is the caller, so it cannot name another one.
      *
-     * @param clientAddress empty for portals of earlier releases
+     * @param clientAddress empty if the caller names none
      */
     public static SignInSource source(Call call, String clientAddress) {
         String caller = call.origin().map(Origin::identity).orElse("");
@@ -37,7 +37,7 @@ public final class SignInFields {
         return text;
     }
 
-    /** Returns the person's account at a provider; empty for other methods, and for portals of earlier releases. */
+    /** Returns the person's account at a provider; empty for other methods. */
     public static Optional<ProviderAccount> account(CreateSignInRequest request) {
         return Optional.of(request.getSubject())
                 .filter(subject -> !subject.isEmpty())

@@ -6,7 +6,6 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Update;
@@ -60,27 +59,26 @@ public final class ConfigUpdates {
         return call.read(Freshness.LINEARIZABLE, view -> view.config().sealingKeys())
                 .thenCompose(used -> store.keyring(used.value()))
                 .thenCompose(keyring -> hasSecret
-                        ? sealingKey(call, keyring, isDryRun)
+                        ? sealingKey(keyring, isDryRun)
                                 .thenApply(key -> new PreparedUpdate(catalog, request, keyring, Optional.of(key)))
                         : CompletableFuture.completedFuture(
                                 new PreparedUpdate(catalog, request, keyring, Optional.empty())));
     }
 
     /** A key in use comes first, so that a retry at another broker has the same fingerprint. */
-    private CompletionStage<SiteKey> sealingKey(Call call, Keyring inUse, boolean isDryRun) {
+    private CompletionStage<SiteKey> sealingKey(Keyring inUse, boolean isDryRun) {
         if (!inUse.keys().isEmpty()) {
             return CompletableFuture.completedFuture(inUse.keys().get(0));
         }
         // A command that will not be stored needs no key on disk.
-        return call.hasFeatureLevel(FeatureLevel.SITE_CONFIG)
-                .thenCompose(hasLevel -> hasLevel && !isDryRun
-                        ? store.keyForSealing()
-                        : CompletableFuture.completedFuture(Optional.of(SiteKey.create())))
+        if (isDryRun) {
+            return CompletableFuture.completedFuture(SiteKey.create());
+        }
+        return store.keyForSealing()
                 .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)));
     }
 
-    private record Current(
-            SiteConfig config, FeatureLevel level, boolean isAnswered, SignInLockouts lockouts, EndedSignIns signIns) {}
+    private record Current(SiteConfig config, boolean isAnswered, SignInLockouts lockouts, EndedSignIns signIns) {}
 
     /** As in {@link Update}, each attempt has a request id of its own, so a retry passes through the same answers. */
     private record Attempts(Call call, Caller caller, PreparedUpdate update, boolean allowsLockout) {
@@ -90,7 +88,6 @@ public final class ConfigUpdates {
                             Freshness.LINEARIZABLE,
                             view -> new Current(
                                     view.config(),
-                                    view.featureLevel(),
                                     view.answer(ids.get(0)).isPresent(),
                                     SignInLockouts.of(view, caller),
                                     EndedSignIns.of(view)))
@@ -100,9 +97,8 @@ public final class ConfigUpdates {
         private CompletionStage<UpdateSiteConfigResponse> submit(Current current, List<RequestId> ids) {
             SiteConfig before = current.config();
             // For a retry the log has the answer, and compares only the fingerprint.
-            UpdateSiteConfig command = current.isAnswered()
-                    ? update.replacement(before, List.of())
-                    : update.command(before, current.level());
+            UpdateSiteConfig command =
+                    current.isAnswered() ? update.replacement(before, List.of()) : update.command(before);
             SiteConfig after = new SiteConfig(command.entries(), before.changed());
             List<String> warnings = current.lockouts().require(after, allowsLockout);
             return call.submit(command, ids.get(0))

@@ -1,6 +1,5 @@
 package io.usher.node.api.siteconfig;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
@@ -12,39 +11,29 @@ import java.util.stream.Collectors;
  * Counts the sign-ins that a change of the configuration ends.
  *
  * @param live the number of sign-ins with each method
- * @param canEnd whether the site's feature level allows it
  */
-public record EndedSignIns(SiteConfig before, Map<SignInMethod, Long> live, boolean canEnd) {
+public record EndedSignIns(SiteConfig before, Map<SignInMethod, Long> live) {
 
     public static EndedSignIns of(BrokerView view) {
         return new EndedSignIns(
                 view.config(),
                 view.security().signIns().all().stream()
                         .filter(signIn -> !signIn.under(view.securitySettings()).isOver(view.now()))
-                        .collect(Collectors.groupingBy(signIn -> signIn.claims().method(), Collectors.counting())),
-                view.featureLevel().covers(FeatureLevel.REMOVED_METHODS));
-    }
-
-    int count(SiteConfig after) {
-        return canEnd ? affected(after) : 0;
+                        .collect(Collectors.groupingBy(signIn -> signIn.claims().method(), Collectors.counting())));
     }
 
     /** Returns what the caller should know; empty if nobody is affected. */
     public List<String> warnings(SiteConfig after) {
-        int count = affected(after);
+        int count = count(after);
         if (count == 0) {
             return List.of();
         }
         String signIns =
                 count + (count == 1 ? " sign-in with " : " sign-ins with ") + ConfiguredMethods.names(methods(after));
-        return List.of(
-                canEnd
-                        ? "this change ends " + signIns + ", and disconnects their users"
-                        : "this change does not end " + signIns + ", since the site is below feature level 6;"
-                                + " use 'usher sign-in list' and 'usher sign-out NAME'");
+        return List.of("this change ends " + signIns + ", and disconnects their users");
     }
 
-    private int affected(SiteConfig after) {
+    int count(SiteConfig after) {
         return Math.toIntExact(methods(after).stream()
                 .mapToLong(method -> live.getOrDefault(method, 0L))
                 .sum());

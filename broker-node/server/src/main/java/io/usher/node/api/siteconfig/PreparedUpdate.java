@@ -4,7 +4,6 @@ import com.google.common.hash.Hashing;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdateSiteConfig;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.error.ApiException;
@@ -39,7 +38,7 @@ public final class PreparedUpdate {
     }
 
     /** Returns the command for a configuration, or throws if the changes do not fit it. */
-    public UpdateSiteConfig command(SiteConfig current, FeatureLevel level) {
+    public UpdateSiteConfig command(SiteConfig current) {
         String etag = request.getEtag();
         if (!etag.isEmpty() && !etag.equals(current.changed().toString())) {
             throw ApiException.of(
@@ -47,9 +46,7 @@ public final class PreparedUpdate {
         }
         SiteKey key = sealingKey.orElseGet(SiteKey::create);
         SiteConfig after = new ConfigDraft(current, keyring, key, request.getChangesList()).toSave(catalog);
-        return replacement(
-                after,
-                level.covers(FeatureLevel.REMOVED_METHODS) ? new ConfiguredMethods(current).endedBy(after) : List.of());
+        return replacement(after, new ConfiguredMethods(current).endedBy(after));
     }
 
     /** Returns the command that stores a configuration under the fingerprint of this request. */

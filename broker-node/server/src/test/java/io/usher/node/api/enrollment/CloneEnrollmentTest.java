@@ -88,7 +88,7 @@ class CloneEnrollmentTest {
     void start() throws IOException {
         own = new TlsDirectory(folder.resolve("broker"));
         SiteAuthority.found(own, "usher", "b1", List.of("localhost"), Instant.now());
-        site.apply(new FoundSite(new SiteId("usher"), "", SiteSettings.DEFAULTS, FeatureLevel.TEMPLATES));
+        site.apply(new FoundSite(new SiteId("usher"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         PowerPolicy policy = PowerPolicy.DEFAULTS.withTemplate(Optional.of(new Machine("kvm:image")), 1);
         site.apply(new CreatePool(POOL, "", PoolSettings.DEFAULTS.with(policy)));
         site.apply(new ReviewPower(List.of()));

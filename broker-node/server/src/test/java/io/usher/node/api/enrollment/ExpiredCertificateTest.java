@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.MarkHostLost;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.RevokeCertificates;
+import io.usher.core.command.SetLogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
@@ -85,8 +85,7 @@ class ExpiredCertificateTest {
         TlsDirectory own = new TlsDirectory(folder.resolve("b1"));
         SiteAuthority.found(own, "bremen", "b1", List.of("127.0.0.1"), today);
         authority = SiteAuthority.in(own).orElseThrow();
-        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        site.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
+        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         Calls calls = new Calls(site, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
         OwnSite names = new OwnSite(new SiteId("bremen"), new BrokerId("b1"), "127.0.0.1:7400", List.of());
         server = ApiServer.start(
@@ -236,7 +235,7 @@ class ExpiredCertificateTest {
         site.elapse(Duration.ofMillis(
                 today.minus(Duration.ofDays(days)).toEpochMilli() - site.now().epochMillis()));
         // Any command moves log time.
-        site.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
+        site.apply(new SetLogTime(site.now()));
     }
 
     private String warnings() {

@@ -9,7 +9,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.UpdateSecuritySettings;
@@ -60,8 +59,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Alice renews her certificate at a broker whose own role table never hears of a revocation. */
 class RenewalTest {
@@ -85,7 +82,7 @@ class RenewalTest {
                 authority
                         .certify(keys.getPublic(), alice, Purpose.CLIENT, Instant.now())
                         .certificate());
-        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
+        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         Calls calls = new Calls(site, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
         OwnSite names = new OwnSite(new SiteId("bremen"), new BrokerId("b1"), "localhost:7400", List.of());
         server = ApiServer.start(
@@ -125,11 +122,9 @@ class RenewalTest {
                         .build());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void aLaggingBrokerDoesNotRenewARevokedCertificate(int level) {
+    @Test
+    void aLaggingBrokerDoesNotRenewARevokedCertificate() {
         setLogTime(Instant.now());
-        site.apply(new RaiseFeatureLevel(new FeatureLevel(level)));
         assertThat(renew().getCertificate()).contains("BEGIN CERTIFICATE");
 
         site.apply(new RevokeCertificates("cn:alice", "ou:users"));
@@ -149,7 +144,6 @@ class RenewalTest {
     @Test
     void aUsedUpJoinTokenCannotBePresentedWithoutEnd() {
         setLogTime(Instant.now());
-        site.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
         ByteString secret = ByteString.copyFromUtf8("secret");
         JoinTokenSettings once =
                 new JoinTokenSettings(JoinPurpose.GATEWAY, Optional.empty(), Optional.empty(), List.of(), 1);
@@ -174,7 +168,6 @@ class RenewalTest {
     void theLastCertificateOfALoginEnds365DaysAfterIt() {
         Instant login = Instant.now().minus(Duration.ofDays(360));
         setLogTime(login);
-        site.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
         site.apply(new UpdateSecuritySettings(
                 Optional.empty(),
                 new SecuritySettings(true, false, Duration.ofHours(1), Duration.ZERO, 1, "", SecondFactorPolicy.OFF)));

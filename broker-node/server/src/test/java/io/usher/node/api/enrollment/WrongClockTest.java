@@ -1,24 +1,15 @@
 package io.usher.node.api.enrollment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RenewCertificate;
-import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.SetLogTime;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.security.JoinPurpose;
-import io.usher.node.api.call.ApiSettings;
-import io.usher.node.api.call.Calls;
-import io.usher.node.api.call.ClockCheck;
-import io.usher.node.api.call.Headers;
-import io.usher.node.api.error.ApiException;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.pki.Authority;
@@ -31,6 +22,8 @@ import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
+import io.usher.proto.v1.JoinToken;
+import io.usher.proto.v1.RevokeCertificatesRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,14 +56,14 @@ class WrongClockTest {
         directory = new TlsDirectory(folder);
         SiteAuthority.found(directory, "bremen", "b1", List.of("localhost"), Instant.now());
         authority = SiteAuthority.in(directory).orElseThrow();
-        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
+        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-P42D", "-PT2H", "PT0S", "P1D", "P365D"})
     void aRevocationCoversEveryEarlierCertificateAndNoLaterOne(Duration ahead) throws Exception {
-        begin(4, ahead);
-        X509Certificate byClock = issue(Permit.at(Instant.now()));
+        begin(ahead);
+        X509Certificate byClock = issue(new Permit(new Authority.Dates(Instant.now(), Instant.MAX, Optional.empty())));
         X509Certificate byLog = renew(site.now());
 
         revoke();
@@ -83,7 +76,7 @@ class WrongClockTest {
 
     @Test
     void aRevocationCoversWhatWasIssuedBeforeLogTimeWasSetBack() throws Exception {
-        begin(4, Duration.ofDays(1));
+        begin(Duration.ofDays(1));
         X509Certificate first = renew(site.now());
         site.elapse(Duration.ofDays(-1));
         site.apply(new SetLogTime(site.now()));
@@ -92,13 +85,6 @@ class WrongClockTest {
         revoke();
 
         assertThat(isRevoked(first)).isTrue();
-    }
-
-    @Test
-    void belowLevel4ARevocationThatMissesCertificatesIsNoSuccess() {
-        begin(3, Duration.ofHours(-2));
-
-        assertThatThrownBy(this::revoke).hasCauseInstanceOf(ApiException.class);
     }
 
     @Test
@@ -114,10 +100,10 @@ class WrongClockTest {
                 .isFalse();
     }
 
-    private void begin(int level, Duration ahead) {
+    private void begin(Duration ahead) {
         site.elapse(Duration.ofMillis(System.currentTimeMillis() - site.now().epochMillis())
                 .plus(ahead));
-        site.apply(new RaiseFeatureLevel(new FeatureLevel(level)));
+        site.apply(new SetLogTime(site.now()));
     }
 
     private X509Certificate renew(LogTime presented) throws Exception {
@@ -133,11 +119,12 @@ class WrongClockTest {
     }
 
     private void revoke() {
-        Calls calls = new Calls(site, new Headers(new BrokerId("b1"), () -> 1), ApiSettings.DEFAULTS);
-        new CertificateRevocation(new ClockCheck(Clock.systemUTC(), () -> Optional.of(site.now())))
-                .revoke(calls.open(), new RevokeCertificates("cn:bob", "ou:users"), "")
-                .toCompletableFuture()
-                .join();
+        site.apply(JoinTokenMapping.toCommand(
+                RevokeCertificatesRequest.newBuilder()
+                        .setPurpose(JoinToken.Purpose.PURPOSE_USER)
+                        .setId("bob")
+                        .build(),
+                Instant.now()));
     }
 
     private boolean isRevoked(X509Certificate certificate) {

@@ -3,7 +3,6 @@ package io.usher.node.api.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.broker.ConfigEntry;
@@ -26,17 +25,12 @@ class SharedCertificatesTest {
     private final LocalReplicatedBroker site =
             new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
 
-    /** Below that level, a broker of the previous release must issue the same certificate. */
     @Test
-    void hasThePortalsNameFromLevelSixOn() {
-        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        site.apply(new RaiseFeatureLevel(new FeatureLevel(5)));
+    void hasThePortalsName() {
+        site.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         site.apply(new SetSharedAddress("10.0.0.100", 7, false));
         site.apply(new UpdateSiteConfig(
                 Optional.empty(), List.of(new ConfigEntry("portal.names", List.of("desk.example.net"), "")), 0));
-        assertThat(names()).containsExactly("10.0.0.100");
-
-        site.apply(new RaiseFeatureLevel(FeatureLevel.PORTAL_NAME));
 
         assertThat(names()).containsExactly("10.0.0.100", "desk.example.net");
     }

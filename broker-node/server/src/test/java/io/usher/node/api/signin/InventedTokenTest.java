@@ -16,7 +16,6 @@ class InventedTokenTest {
     @Test
     void aTokenWithoutASignInCausesNoLogEntry() throws IOException {
         try (SignInSite site = new SignInSite()) {
-            site.upgrade();
             String token = SignInToken.create();
 
             site.signIns.deleteSignIn(

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordSignInFailures;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInFailure.Reason;
 import io.usher.core.model.security.SignInSource;
@@ -24,8 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Attempts to sign in, as portals report them. */
 class SignInAttemptGrpcTest {
@@ -42,7 +38,6 @@ class SignInAttemptGrpcTest {
 
     @Test
     void onlyTheUsersOwnBrowserGetsPastALockUntilTheUserIsSignedOutEverywhere() {
-        site.upgrade();
         site.signIn("vera", "laptop");
         site.signIn("bob", "phone");
         lock("vera");
@@ -56,7 +51,7 @@ class SignInAttemptGrpcTest {
     }
 
     @Test
-    void limitsAndUnlockingWorkAtLevelThreeAndWriteNothing() {
+    void aDryRunUnlocksNobody() {
         lock("vera");
         UnlockSignInRequest.Builder unlock = UnlockSignInRequest.newBuilder().setUser("Vera");
 
@@ -65,12 +60,10 @@ class SignInAttemptGrpcTest {
         site.attempts.unlockSignIn(unlock.setValidateOnly(false).build());
 
         assertThat(isAllowed("vera", "")).isTrue();
-        assertThat(site.submitted).isEmpty();
     }
 
     @Test
     void failuresReachTheLogInFewEntriesAndNameOnlyAccounts() {
-        site.upgrade();
         long began = System.nanoTime();
         fail("CORP\\Vera", "vera");
         for (int i = 0; i < 50; i++) {
@@ -108,10 +101,8 @@ class SignInAttemptGrpcTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, WRONG_PASSWORD", "6, ACCOUNT_LOCKED"})
-    void aLockedAccountIsRecordedInTheTermsOfTheFeatureLevel(int level, Reason recorded) {
-        site.broker.apply(new RaiseFeatureLevel(new FeatureLevel(level)));
+    @Test
+    void aLockedAccountIsRecordedAsSuch() {
 
         site.attempts.finishSignInAttempt(FinishSignInAttemptRequest.newBuilder()
                 .setAttemptId(UUID.randomUUID().toString())
@@ -122,7 +113,7 @@ class SignInAttemptGrpcTest {
                 .build());
 
         await().untilAsserted(() ->
-                assertThat(failures()).extracting(SignInFailure::reason).containsExactly(recorded));
+                assertThat(failures()).extracting(SignInFailure::reason).containsExactly(Reason.ACCOUNT_LOCKED));
     }
 
     private List<SignInFailure> failures() {

@@ -1,7 +1,6 @@
 package io.usher.node.api.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
@@ -47,8 +46,7 @@ class SignInLifetimeTest {
 
     @Test
     void useKeepsASignInUntilTheEndOfItsLifetimeAndPollingDoesNot() {
-        site.upgrade();
-        site.broker.apply(settings(false, Duration.ofMinutes(10)));
+        site.broker.apply(settings(Duration.ofMinutes(10)));
         String used = site.signIn("vera", "");
         String polled = site.signIn("bob", "");
 
@@ -65,12 +63,9 @@ class SignInLifetimeTest {
     }
 
     @Test
-    void aHashFindsASignInFromLevelFourOn() {
+    void aHashFindsASignIn() {
         GetSignInRequest.Builder byHash =
                 GetSignInRequest.newBuilder().setTokenSha256(SignInToken.sha256(site.signIn("vera", "")));
-        assertThatThrownBy(() -> site.signIns.getSignIn(byHash.build())).hasMessageContaining("INVALID_ARGUMENT");
-
-        site.upgrade();
 
         assertThat(isLive(byHash)).isTrue();
         assertThat(isLive(byHash.setTokenSha256("0".repeat(64)))).isFalse();
@@ -78,7 +73,6 @@ class SignInLifetimeTest {
 
     @Test
     void oneCallerChecksTheAccountAfterFiveMinutesAndReplacesTheGroups() {
-        site.upgrade();
         String token = site.signIn("vera", "");
         GetSignInRequest ready =
                 get(token).addCheckedMethods(SignIn.Method.METHOD_DIRECTORY).build();
@@ -104,7 +98,6 @@ class SignInLifetimeTest {
 
     @Test
     void aSignInStaysUsableWhileItsUseCannotBeRecorded() {
-        site.upgrade();
         String token = site.signIn("vera", "");
         site.broker.elapse(Duration.ofHours(1));
         site.broker.fail(Meaning.NO_PRIMARY);
@@ -118,7 +111,6 @@ class SignInLifetimeTest {
         site.signIn("expired", "");
         site.broker.elapse(Duration.ofHours(11));
         site.signIn("old", "laptop");
-        site.upgrade();
         IntStream.range(0, 20).forEach(i -> site.signIn("user" + i, ""));
         site.broker.elapse(Duration.ofHours(1));
 
@@ -131,7 +123,7 @@ class SignInLifetimeTest {
                 .extracting(SignIn::getUser)
                 .startsWith("old", "user0")
                 .endsWith("user9");
-        assertThat(first.getSignInsList()).extracting(SignIn::getClientAddress).startsWith("", "192.0.2.1");
+        assertThat(first.getSignInsList()).extracting(SignIn::getClientAddress).containsOnly("192.0.2.1");
         assertThat(second.getSignInsList())
                 .extracting(SignIn::getUser)
                 .hasSize(10)
@@ -140,10 +132,7 @@ class SignInLifetimeTest {
     }
 
     @Test
-    void onAStrictSiteALinkIsNoSignInAndIsRedeemedOnceWithinAMinute() {
-        site.upgrade();
-        assertThat(isLive(get(link()))).as("before the site is strict").isTrue();
-        site.broker.apply(settings(true, Duration.ZERO));
+    void aLinkIsNoSignInAndIsRedeemedOnceWithinAMinute() {
         String link = link();
         String late = link();
         String token = SignInToken.create();
@@ -160,11 +149,11 @@ class SignInLifetimeTest {
         assertThat(whoIs(token)).isEqualTo("local:administrator");
     }
 
-    private static UpdateSecuritySettings settings(boolean isStrict, Duration idle) {
+    private static UpdateSecuritySettings settings(Duration idle) {
         return new UpdateSecuritySettings(
                 Optional.empty(),
                 new SecuritySettings(
-                        isStrict, false, Duration.ofHours(1), idle, 400, "", SecuritySettings.DEFAULTS.secondFactor()));
+                        true, false, Duration.ofHours(1), idle, 400, "", SecuritySettings.DEFAULTS.secondFactor()));
     }
 
     private String link() {

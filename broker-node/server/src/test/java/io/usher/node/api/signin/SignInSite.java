@@ -5,7 +5,6 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.usher.core.command.Command;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
@@ -60,8 +59,7 @@ final class SignInSite implements AutoCloseable {
     private final ApiServer server;
 
     SignInSite() throws IOException {
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
+        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         Calls calls = new Calls(
                 new Recorder(),
                 new Headers(new BrokerId("b1"), () -> 1),
@@ -82,10 +80,6 @@ final class SignInSite implements AutoCloseable {
                 .build();
         signIns = SignInServiceGrpc.newBlockingStub(channel);
         attempts = SignInAttemptServiceGrpc.newBlockingStub(channel);
-    }
-
-    void upgrade() {
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
     }
 
     /** Signs in with the directory, and returns the token. */
