@@ -169,7 +169,8 @@ class CommandCompletenessTest {
                                 calls,
                                 new SiteUpgrade(
                                         new PrimaryCalls(control, FakeControl.NOBODY),
-                                        new SupportedLevels(new BrokerId("b1"), "0.2.0", control))),
+                                        new SupportedLevels(new BrokerId("b1"), "0.2.0", control),
+                                        FakeControl::savedBackup)),
                         new RoleGrpc(calls),
                         SampleCluster.service(calls, control),
                         SampleAuthority.service(calls),

@@ -148,7 +148,10 @@ final class SampleBroker implements AutoCloseable {
                 List.of(
                         new SiteGrpc(
                                 calls,
-                                new SiteUpgrade(primary, new SupportedLevels(new BrokerId("b1"), "0.2.0", control))),
+                                new SiteUpgrade(
+                                        primary,
+                                        new SupportedLevels(new BrokerId("b1"), "0.2.0", control),
+                                        FakeControl::savedBackup)),
                         new BrokerGrpc(calls, watches, primary, new BrokerAddition(control, joiningBrokers), control),
                         SampleGroup.service(calls, broker, neighbours()),
                         SampleAuthority.service(calls),

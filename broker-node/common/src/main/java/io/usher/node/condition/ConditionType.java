@@ -43,12 +43,14 @@ public enum ConditionType {
     ACCESS_RECORD(Severity.WARNING, "A broker cannot write its access record"),
     CLOCK(Severity.WARNING, "Clocks differ"),
     ACCESS_CHANGED(Severity.WARNING, "An upgrade changes someone's access, and an administrator should review that"),
-    OTHER(Severity.WARNING, "A broker of another release reports a warning"),
+    UPGRADE_BLOCKED(Severity.WARNING, "A broker cannot raise the feature level: another is too old, or a backup fails"),
+    OTHER(Severity.WARNING, "A broker of a later release reports a condition that this one does not know"),
     SECURITY_SETTINGS(Severity.ADVICE, "The site is less protected than a new one"),
     REDUNDANCY(
             Severity.ADVICE,
             "The number of brokers, the portals' addresses or the copies of backups do not protect against a failure"),
     BACKUPS_NOT_SCHEDULED(Severity.ADVICE, "The site has no backup schedule"),
+    UPGRADE_UNFINISHED(Severity.ADVICE, "Brokers, gateways or hosts still run the previous release"),
     BROKER_DISABLED(Severity.ADVICE, "A broker is disabled");
 
     private final Severity severity;

@@ -7,7 +7,10 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The version of this build, and the commit that it was built from. */
 public final class BuildVersion {
@@ -29,7 +32,19 @@ public final class BuildVersion {
         return commit.isEmpty() ? version : version + "+" + commit;
     }
 
-    /** Returns the version, such as 0.1.0. */
+    /** Whether a version is of a release or a later one, by its first two numbers; false for any other text. */
+    public static boolean isAtLeast(String version, String release) {
+        return Arrays.compare(numbers(version), numbers(release)) >= 0;
+    }
+
+    private static int[] numbers(String version) {
+        Matcher found = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})").matcher(version);
+        return found.lookingAt()
+                ? new int[] {Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))}
+                : new int[0];
+    }
+
+    /** Returns the version, such as 1.0.0. */
     public static String text() {
         try (InputStream resource = BuildVersion.class.getResourceAsStream(RESOURCE)) {
             if (resource == null) {

@@ -48,7 +48,7 @@ public final class BackupGrpc extends BackupServiceGrpc.BackupServiceImplBase im
     public void saveBackup(SaveBackupRequest request, StreamObserver<SaveBackupResponse> observer) {
         BackupStream stream = new BackupStream((ServerCallStreamObserver<SaveBackupResponse>) observer);
         try {
-            calls.open(calls.settings().defaultDeadline())
+            calls.openAtAnyLevel(calls.settings().defaultDeadline())
                     .read(request.getConsistency(), BrokerView::image)
                     .whenComplete((found, failure) -> {
                         if (failure != null) {

@@ -22,6 +22,7 @@ import io.usher.node.api.membership.ClusterSummary;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.api.membership.SupportedLevels;
+import io.usher.node.api.membership.UnfinishedUpgrade;
 import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
@@ -97,12 +98,12 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
 
     @Override
     public void getClusterStatus(GetClusterStatusRequest request, StreamObserver<GetClusterStatusResponse> observer) {
-        calls.answer(observer, call -> summarize(call).thenApply(Summary::response));
+        calls.answerAtAnyLevel(observer, call -> summarize(call).thenApply(Summary::response));
     }
 
     /** Returns the site's conditions, as {@code GetClusterStatus} would. */
     public CompletionStage<List<ListedCondition>> conditions() {
-        return summarize(calls.open(TIMEOUT)).thenApply(Summary::conditions);
+        return summarize(calls.openAtAnyLevel(TIMEOUT)).thenApply(Summary::conditions);
     }
 
     private CompletionStage<Summary> summarize(Call call) {
@@ -113,7 +114,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
 
     @Override
     public void getBrokerStatus(GetBrokerStatusRequest request, StreamObserver<GetBrokerStatusResponse> observer) {
-        calls.answer(
+        calls.answerAtAnyLevel(
                 observer,
                 call -> own().thenCombine(
                                 header(call),
@@ -181,8 +182,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
         ClusterSummary picture = new ClusterSummary(all, standbys());
         ReportedConditions reported = new ReportedConditions(picture.brokers());
         List<Condition> ofGateways = reported.ofGateways();
-        List<Condition> derived =
-                ConditionList.unlessReported(derived(answer.known().conditions(), picture), ofGateways);
+        List<Condition> derived = ConditionList.unlessReported(derived(answer.known(), picture), ofGateways);
         List<ListedCondition> conditions = list.update(
                 derived,
                 Stream.concat(ofGateways.stream(), reported.ofBrokers().stream())
@@ -193,7 +193,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
                 .setSiteId(facts.siteId())
                 .addAllBrokers(picture.brokers())
                 .setHasQuorum(picture.hasQuorum())
-                .setFeatureLevel(answer.known().featureLevel().value())
+                .setFeatureLevel(answer.known().upgrade().level().value())
                 .setAttainableFeatureLevel(SupportedLevels.attainable(all).orElse(0))
                 .addAllWarnings(ConditionList.messages(ofGateways))
                 .addAllWarnings(Condition.texts(derived));
@@ -202,11 +202,13 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
         return new Summary(response.build(), conditions);
     }
 
-    private static List<Condition> derived(StateConditions state, ClusterSummary picture) {
+    private static List<Condition> derived(Known known, ClusterSummary picture) {
+        StateConditions state = known.conditions();
         List<BrokerStatus> brokers = picture.brokers();
         return Stream.of(
                         ClusterWarnings.of(brokers, state.disabled()),
                         state.found(),
+                        known.upgrade().conditions(brokers),
                         BackupStatuses.conditions(brokers),
                         ConditionType.POWER.ofEach(state.power().with(brokers)),
                         new ReportedConditions(brokers).faultTolerance(picture))
@@ -244,7 +246,7 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     private CompletionStage<ResponseHeader> header(Call call) {
-        return known(call).thenApply(call::header);
+        return call.read(Freshness.STALE, view -> true).thenApply(call::header);
     }
 
     private CompletionStage<ReadResult<Known>> known(Call call) {
@@ -252,9 +254,9 @@ public final class ClusterGrpc extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** Reads the site's settings from the state of the asked broker. */
-    private record Known(FeatureLevel featureLevel, StateConditions conditions, SharedAddressStatus address) {
+    private record Known(UnfinishedUpgrade upgrade, StateConditions conditions, SharedAddressStatus address) {
         static Known of(BrokerView view, LogTime now) {
-            return new Known(view.featureLevel(), StateConditions.of(view, now), SharedAddressStatus.of(view));
+            return new Known(UnfinishedUpgrade.of(view), StateConditions.of(view, now), SharedAddressStatus.of(view));
         }
     }
 

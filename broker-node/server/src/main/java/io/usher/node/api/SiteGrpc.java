@@ -82,7 +82,7 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
 
     @Override
     public void upgradeSite(UpgradeSiteRequest request, StreamObserver<UpgradeSiteResponse> observer) {
-        calls.answer(observer, call -> upgrade.run(call, request));
+        calls.answerAtAnyLevel(observer, call -> upgrade.run(call, request));
     }
 
     @Override

@@ -16,10 +16,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/**
- * The two forms of a backup file: a snapshot alone, or a ZIP archive of the snapshot and the encrypted keys. With
- * {@code unzip}, releases that know only the first form can restore the state of the second.
- */
+/** The two forms of a backup file: a snapshot alone, or a ZIP archive of the snapshot and the encrypted keys. */
 public record BackupArchive(Path file) {
 
     public static final int MAX_KEY_BYTES = 16 << 20;

@@ -1,6 +1,7 @@
 package io.usher.node.broker;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.api.server.Health;
 import io.usher.node.api.server.ServiceGate;
@@ -55,12 +56,12 @@ final class BackgroundTasks {
     }
 
     private static void tell(Health health, Replication replication, StallCheck stalls) {
-        health.canCommit(replication.primary().isPresent() && !stalls.isStalled());
+        health.canCommit(replication.primary().isPresent() && !stalls.isStalled() && !replication.isBelowFloor());
         replication
                 .read(
                         Freshness.STALE,
                         Deadline.after(HEALTH_TICK),
-                        view -> view.site().isPresent())
+                        view -> view.featureLevel().covers(FeatureLevel.FLOOR))
                 .handle((found, failure) -> failure == null && found.value())
                 .thenAccept(health::canRead);
     }

@@ -13,6 +13,7 @@ import io.usher.node.backup.BackupWriter;
 import io.usher.node.backup.BrokerMachine;
 import io.usher.node.backup.ScheduledBackups;
 import io.usher.node.backup.SiteFiles;
+import io.usher.node.backup.UpgradeBackup;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.peer.BackupLink;
@@ -24,6 +25,7 @@ import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.node.wire.CallFailures;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,11 +33,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Connects scheduled backups with the site's configuration, the disk, the API and the other brokers. */
-record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
+record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, Executor worker) {
 
     private static final Duration TICK = Duration.ofSeconds(5);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
@@ -53,7 +56,7 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
                 .read(Freshness.STALE, Deadline.after(TICK), BackupWiring::settings)
                 .thenAccept(found -> backups.tick(found.value()));
         threads.repeat(TICK, tick);
-        return new BackupWiring(parts, backups);
+        return new BackupWiring(parts, backups, worker);
     }
 
     private static Optional<?> settings(BrokerView view) {
@@ -74,6 +77,27 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups) {
                 .map(files -> new BrokerMachine(
                         config.brokerId(), config.api().listen(), config.api().advertise(), files));
         return new BackupWriter(directory, machine, Passphrase.ITERATIONS);
+    }
+
+    /** Saves the state into the storage directory, the one place that every broker can write to. */
+    CompletionStage<Path> saveBeforeUpgrade() {
+        ServerConfig config = parts.config();
+        UpgradeBackup backup = new UpgradeBackup(new BackupDirectory(
+                config.storage().directory(),
+                new SiteId(config.siteId()),
+                config.brokerId(),
+                config.storage().minimumFreeBytes()));
+        return parts.replication()
+                .read(Freshness.LINEARIZABLE, Deadline.after(READ_TIMEOUT), BrokerView::image)
+                .thenApplyAsync(
+                        found -> {
+                            try {
+                                return backup.save(found.value());
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        worker);
     }
 
     BackupGrpc forClients(Calls calls) {

@@ -19,6 +19,7 @@ import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
 import io.usher.node.process.SuspensionClock;
+import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.replication.ratisfixes.RatisVersion;
@@ -225,7 +226,8 @@ public final class BrokerNode implements AutoCloseable {
                 BrokerMapping.ticketKey(key.encodedPublicKey()),
                 BuildVersion.text());
         BooleanSupplier isLed = () -> replication.primary().isPresent();
-        threads.repeat(ENTRY_TICK, new SelfRegistration(replication, replication::members, isLed, self)::tick);
+        threads.repeat(
+                ENTRY_TICK, new SelfRegistration(new FloorGuard(replication), replication::members, isLed, self)::tick);
     }
 
     /** As {@link Succession#resign}. */

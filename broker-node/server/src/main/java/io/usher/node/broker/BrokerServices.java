@@ -132,10 +132,11 @@ final class BrokerServices {
     private void serve(Calls calls, Tickets tickets, WatchStreams watches) throws IOException {
         AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
         AgentGrpc agents = agents(calls, notices);
-        ClusterGrpc cluster = cluster(calls, others()).reporting(sections);
+        PrimaryServices primary = primaryServices(calls, watches);
+        ServingReplica replica = replica(calls, primary);
+        ClusterGrpc cluster = cluster(calls, replica).reporting(sections);
         AssignmentWatches waiting = new AssignmentWatches(calls, tickets);
         ServiceGate gate = gate(agents, watches, waiting);
-        PrimaryServices primary = primaryServices(calls, watches);
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
         var door = new AuthorizationWiring(settings, parts.replication(), threads, open).begin(calls, rotation);
@@ -167,7 +168,7 @@ final class BrokerServices {
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = listen(services, agents, watches, waiting);
         tick(watches, waiting, gate, services.health());
-        monitor(services, server, calls, cluster);
+        monitor(services, server, calls, cluster, replica);
     }
 
     private ServiceGate gate(AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting) {
@@ -177,7 +178,7 @@ final class BrokerServices {
 
     private PrimaryServices primaryServices(Calls calls, WatchStreams watches) {
         StaffAccounts staff = new StaffAccounts(settings.administrators());
-        PrimaryServices primary = new PrimaryServices(calls, parts, watches, others(), staff);
+        PrimaryServices primary = new PrimaryServices(calls, parts, watches, others(), staff, backups);
         primary.begin(threads);
         return primary;
     }
@@ -197,13 +198,15 @@ final class BrokerServices {
         succession.begin(threads);
     }
 
-    private void monitor(SiteServices services, ApiServer server, Calls calls, ClusterGrpc cluster) throws IOException {
+    private void monitor(
+            SiteServices services, ApiServer server, Calls calls, ClusterGrpc cluster, ServingReplica replica)
+            throws IOException {
         HeapUsage heap = new HeapUsage();
         threads.repeat(HeapUsage.TICK, () -> calls.heap().sample(heap.livePercent()));
         ConditionMonitor conditions = new ConditionMonitor(cluster::conditions);
         threads.repeat(ConditionMonitor.TICK, conditions::tick);
         notifications.alertOf(conditions::latest);
-        open.add(new MonitoringWiring(parts, server, replica(calls), conditions)
+        open.add(new MonitoringWiring(parts, server, replica, conditions)
                 .begin(settings.server(), services, sections, threads));
     }
 
@@ -310,7 +313,7 @@ final class BrokerServices {
                 replication.group());
     }
 
-    private ServingReplica replica(Calls calls) {
+    private ServingReplica replica(Calls calls, PrimaryServices primary) {
         Replication replication = parts.replication();
         return new ServingReplica(
                 OwnReplica.of(replication, parts.belonging(), parts.arrivals(), parts.record(), parts.config())
@@ -319,10 +322,11 @@ final class BrokerServices {
                 List.of(
                         () -> stalls.conditions(replication.primary().isPresent()),
                         calls.heap()::conditions,
-                        notifications::conditions));
+                        notifications::conditions,
+                        primary::upgradeConditions));
     }
 
-    private ClusterGrpc cluster(Calls calls, PeerStatuses others) throws IOException {
+    private ClusterGrpc cluster(Calls calls, ServingReplica replica) {
         ServerConfig config = parts.config();
         BrokerFacts facts = new BrokerFacts(
                 config.siteId(),
@@ -331,6 +335,6 @@ final class BrokerServices {
                 BuildVersion.text(),
                 Instant.now(),
                 parts.replication().group());
-        return new ClusterGrpc(calls, replica(calls), others, facts, threads.disk());
+        return new ClusterGrpc(calls, replica, others(), facts, threads.disk());
     }
 }

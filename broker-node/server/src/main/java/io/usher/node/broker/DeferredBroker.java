@@ -1,5 +1,6 @@
 package io.usher.node.broker;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
@@ -42,6 +43,11 @@ final class DeferredBroker implements ReplicatedBroker {
     @Override
     public SecondFactorPolicy secondFactorPolicy() {
         return started.map(ReplicatedBroker::secondFactorPolicy).orElse(SecondFactorPolicy.OFF);
+    }
+
+    @Override
+    public Optional<FeatureLevel> siteLevel() {
+        return started.flatMap(ReplicatedBroker::siteLevel);
     }
 
     @Override

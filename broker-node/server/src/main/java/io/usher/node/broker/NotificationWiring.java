@@ -21,6 +21,7 @@ import io.usher.node.notice.SignInServerAlert;
 import io.usher.node.notice.SiteTarget;
 import io.usher.node.notice.Webhook;
 import io.usher.node.replication.Deadline;
+import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.siteconfig.section.MailSection;
@@ -91,8 +92,8 @@ final class NotificationWiring {
             }
         }
         ExternalReceivers outside = new ExternalReceivers(receiver, threads.notices());
-        NotificationSender sender =
-                new NotificationSender(replication, replication::leading, messages, outside, System::nanoTime);
+        NotificationSender sender = new NotificationSender(
+                new FloorGuard(replication), replication::leading, messages, outside, System::nanoTime);
         threads.repeat(TICK, sender::tick);
         if (own.isEmpty()) {
             threads.repeat(MAIL_CHECK, this::checkMailServer);

@@ -3,6 +3,7 @@ package io.usher.node.broker;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.membership.AutomaticUpgrade;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.InvitedBrokers;
@@ -12,12 +13,14 @@ import io.usher.node.api.membership.SupportedLevels;
 import io.usher.node.api.signin.SignInAttemptGrpc;
 import io.usher.node.api.signin.SignInAttempts;
 import io.usher.node.api.watch.WatchStreams;
+import io.usher.node.condition.Condition;
 import io.usher.node.peer.GatewayTestRelay;
 import io.usher.node.peer.GrpcForwarder;
 import io.usher.node.peer.PeerStatuses;
 import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.telemetry.BuildVersion;
+import java.util.List;
 
 /** Builds the services that only the primary can serve. A secondary forwards their calls. */
 final class PrimaryServices {
@@ -32,6 +35,8 @@ final class PrimaryServices {
     private final BrokerAddition admissions;
     private final SignInAttempts attempts;
     private final SupportedLevels levels;
+    private final BackupWiring backups;
+    private final AutomaticUpgrade upgrade;
     private final GatewayTestRelay gatewayTests;
 
     record Services(BrokerGrpc brokers, SiteGrpc site, SignInAttemptGrpc attempts) {}
@@ -41,7 +46,8 @@ final class PrimaryServices {
             BrokerServices.Foundation parts,
             WatchStreams watches,
             PeerStatuses others,
-            StaffAccounts staff) {
+            StaffAccounts staff,
+            BackupWiring backups) {
         this.calls = calls;
         this.watches = watches;
         this.others = others;
@@ -51,12 +57,16 @@ final class PrimaryServices {
         admissions = new BrokerAddition(control, joiningBrokers);
         attempts = new SignInAttempts(calls);
         levels = new SupportedLevels(control.self(), BuildVersion.text(), others);
+        this.backups = backups;
+        upgrade = new AutomaticUpgrade(
+                calls, parts.replication(), control::leading, upgrade(forwarding), System::nanoTime);
         gatewayTests = new GatewayTestRelay(calls, control, forwarding);
     }
 
-    /** Begins to add invited brokers to the group. */
+    /** Begins to add invited brokers to the group, and to finish an upgrade. */
     void begin(BrokerThreads threads) {
         threads.repeat(InvitedBrokers.TICK, new InvitedBrokers(calls, control, admissions)::tick);
+        threads.repeat(AutomaticUpgrade.TICK, upgrade::tick);
     }
 
     Services forClients() {
@@ -71,8 +81,16 @@ final class PrimaryServices {
     private Services services(PrimaryCalls primary) {
         return new Services(
                 new BrokerGrpc(calls, watches, primary, admissions, others),
-                new SiteGrpc(calls, new SiteUpgrade(primary, levels)),
+                new SiteGrpc(calls, upgrade(primary)),
                 new SignInAttemptGrpc(calls, primary, attempts, staff));
+    }
+
+    private SiteUpgrade upgrade(PrimaryCalls primary) {
+        return new SiteUpgrade(primary, levels, backups::saveBeforeUpgrade);
+    }
+
+    List<Condition> upgradeConditions() {
+        return upgrade.conditions();
     }
 
     JoiningBrokers joiningBrokers() {

@@ -8,6 +8,7 @@ import io.usher.node.peer.AuthorityLink;
 import io.usher.node.peer.RotationLink;
 import io.usher.node.peer.RotationService;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.replication.FloorGuard;
 import io.usher.node.rotation.LocalRotation;
 import io.usher.node.rotation.RotationDriver;
 import java.util.Optional;
@@ -66,7 +67,11 @@ final class RotationWiring {
                         own, parts.config(), parts.replication()::members, new AuthorityLink(parts.channels()), files))
                 .ifPresent(keeper -> threads.repeat(CertificateKeeper.TICK, keeper::tick));
         local.map(own -> new RotationDriver(
-                        parts.replication(), own, brokers, parts.replication().control()::leading, hasCaughtUp))
+                        new FloorGuard(parts.replication()),
+                        own,
+                        brokers,
+                        parts.replication().control()::leading,
+                        hasCaughtUp))
                 .ifPresent(driver -> threads.repeat(RotationDriver.TICK, driver::tick));
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.node.peer;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.usher.node.accessrecord.Excerpt;
 import io.usher.node.accessrecord.ExcerptSource;
@@ -33,9 +32,6 @@ public record AccessRecordLink(Peer broker, PeerChannels channels) implements Ex
                             .setLastRevision(last)
                             .build());
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return Optional.empty();
-            }
             throw new IOException("broker " + broker.id() + ": " + e.getMessage(), e);
         }
         return found.getFirstRevision() == 0

@@ -18,14 +18,10 @@ import io.usher.proto.internal.v1.GetFingerprintRequest;
 import io.usher.proto.internal.v1.GetTermRequest;
 import io.usher.proto.internal.v1.ReadIndexRequest;
 import io.usher.proto.internal.v1.ReadIndexResponse;
-import io.usher.proto.v1.BrokerStatus;
-import io.usher.proto.v1.ClusterServiceGrpc;
-import io.usher.proto.v1.GetBrokerStatusRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +64,7 @@ public final class GrpcPeerLink implements PeerLink {
                                 .getTerm(GetTermRequest.newBuilder()
                                         .setGroup(group)
                                         .build()))
-                .thenApply(response -> termOf(broker, response.getBroker(), response.getTerm()))
-                .exceptionallyCompose(failure ->
-                        isUnknownTo(failure) ? termInStatus(broker, millis) : CompletableFuture.failedFuture(failure));
+                .thenApply(response -> termOf(broker, response.getBroker(), response.getTerm()));
     }
 
     @Override
@@ -108,27 +102,9 @@ public final class GrpcPeerLink implements PeerLink {
         }
     }
 
-    static boolean isUnknownTo(Throwable failure) {
-        return codeOf(failure) == Status.Code.UNIMPLEMENTED;
-    }
-
     private static Status.Code codeOf(Throwable failure) {
         return Status.fromThrowable(failure instanceof CompletionException ? failure.getCause() : failure)
                 .getCode();
-    }
-
-    /** For a broker of version 0.1.0. Makes that broker examine its disk. */
-    private CompletionStage<Long> termInStatus(Peer broker, long millis) {
-        return shared(() -> ClusterServiceGrpc.newFutureStub(channels.channel(broker))
-                        .withDeadlineAfter(Math.max(1, millis), TimeUnit.MILLISECONDS)
-                        .getBrokerStatus(GetBrokerStatusRequest.getDefaultInstance()))
-                .thenApply(response -> {
-                    BrokerStatus status = response.getStatus();
-                    if (status.getRole() == BrokerStatus.Role.ROLE_STARTING) {
-                        throw new IllegalStateException("broker " + broker.id() + " does not know its term yet");
-                    }
-                    return termOf(broker, status.getBroker(), status.getTerm());
-                });
     }
 
     /** Brokers can move to other addresses, and the vote of one must not count twice. */

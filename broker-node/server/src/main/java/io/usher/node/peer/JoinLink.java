@@ -134,7 +134,7 @@ public final class JoinLink {
      * The site as its brokers describe it; empty in a refusal.
      *
      * @param origin the backup that it was founded from, in the words of its brokers
-     * @param group id of its Raft group; empty when its brokers are of release 0.1.0
+     * @param group id of its Raft group
      * @param members ids of its brokers
      * @param peerAddresses where they serve each other, host:port
      */

@@ -134,18 +134,13 @@ public final class MembershipService extends MembershipServiceGrpc.MembershipSer
         if (otherLog.isPresent()) {
             return CompletableFuture.completedFuture(otherLog.get());
         }
-        FeatureLevel highest = highest(request);
-        if (!highest.covers(known.level())) {
+        int highest = request.getHighestFeatureLevel();
+        if (highest < known.level().value()) {
             return refused("broker " + id + ", version " + request.getVersion() + ", supports feature levels up to "
                     + highest + ", and site " + site + " is at " + known.level()
                     + "; install a version on it that is as new as those of the other brokers");
         }
         return judge(request, id, known.broker());
-    }
-
-    /** Releases without feature levels leave this field empty. */
-    private static FeatureLevel highest(AskToJoinRequest request) {
-        return new FeatureLevel(Math.max(FeatureLevel.FIRST.value(), request.getHighestFeatureLevel()));
     }
 
     /** A broker of a later site than this one is the one that must stay. */
@@ -183,7 +178,7 @@ public final class MembershipService extends MembershipServiceGrpc.MembershipSer
                     new Peer(id, request.getRaftAddress(), request.getPeerAddress()),
                     request.getApiAddress(),
                     request.getVersion(),
-                    highest(request)));
+                    new FeatureLevel(request.getHighestFeatureLevel())));
         }
         if (!replication.leading()) {
             return request.getPassedOn() ? answer(Verdict.VERDICT_WAIT) : forward(request);

@@ -71,13 +71,13 @@ public final class PeerProbes extends ProbeServiceGrpc.ProbeServiceImplBase impl
                 .whenComplete((response, failure) -> PeerService.answer(observer, response, failure));
     }
 
-    /** Asks another broker whether it is ready to lead. One of an older release cannot tell, and counts as ready. */
+    /** Asks another broker whether it is ready to lead. One that does not answer is not. */
     public CompletionStage<Boolean> isReady(Peer other) {
         return GrpcPeerLink.shared(() -> ProbeServiceGrpc.newFutureStub(channels.channel(other))
                         .withDeadlineAfter(PROBE.toMillis(), TimeUnit.MILLISECONDS)
                         .getReadiness(GetReadinessRequest.getDefaultInstance()))
                 .thenApply(GetReadinessResponse::getReady)
-                .exceptionally(GrpcPeerLink::isUnknownTo);
+                .exceptionally(unanswered -> false);
     }
 
     @Override

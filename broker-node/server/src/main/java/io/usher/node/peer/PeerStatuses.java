@@ -76,20 +76,12 @@ public final class PeerStatuses implements OtherBrokers {
                                 .withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
                                 .getBrokerStatus(GetBrokerStatusRequest.getDefaultInstance())))
                 .thenApply(GetBrokerStatusResponse::getStatus)
-                .thenApply(status -> judged(requireOf(broker, status)));
-    }
-
-    /** A broker of an older release answers calls that are meant for another one. */
-    private static BrokerStatus requireOf(BrokerId asked, BrokerStatus status) {
-        if (!status.getBroker().equals(asked.value())) {
-            throw RecipientGuard.refusal(asked.value(), status.getBroker()).asRuntimeException();
-        }
-        return status;
+                .thenApply(this::judged);
     }
 
     /** Primary, term and entries that a broker with another log reports mean nothing here. */
     private BrokerStatus judged(BrokerStatus status) {
-        if (status.getGroup().isEmpty() || status.getGroup().equals(raftGroup)) {
+        if (status.getGroup().equals(raftGroup)) {
             return status;
         }
         return status.toBuilder()

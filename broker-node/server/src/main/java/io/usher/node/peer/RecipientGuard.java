@@ -13,12 +13,15 @@ import io.usher.proto.internal.v1.MembershipServiceGrpc;
 
 /**
  * Refuses calls that are meant for another broker: a reinstalled machine has the address of a lost broker, and must not
- * answer in its name. Brokers of older releases name no recipient and are accepted. Thread-safe.
+ * answer in its name. Thread-safe.
  */
 final class RecipientGuard implements ServerInterceptor {
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("usher-recipient", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Status TOO_OLD =
+            Status.FAILED_PRECONDITION.withDescription("the calling broker is older than release 1.0.0; upgrade it");
 
     private final BrokerId self;
 
@@ -44,13 +47,12 @@ final class RecipientGuard implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String meant = headers.get(KEY);
         // Questions about membership are for any broker of the site at this address.
-        if (meant == null
-                || meant.equals(self.value())
+        if (self.value().equals(meant)
                 || MembershipServiceGrpc.SERVICE_NAME.equals(
                         call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        call.close(refusal(meant, self.value()), new Metadata());
+        call.close(meant == null ? TOO_OLD : refusal(meant, self.value()), new Metadata());
         return new ServerCall.Listener<>() {};
     }
 }

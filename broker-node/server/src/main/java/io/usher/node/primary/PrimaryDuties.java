@@ -79,6 +79,9 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     private final CloneSeeds seeds;
     private volatile Optional<TermTasks> tasks = Optional.empty();
 
+    /** A term whose tasks begin when the site has reached the floor. Until then no host can be heard. */
+    private volatile Optional<PrimaryTerm> postponed = Optional.empty();
+
     /**
      * No tasks yet.
      *
@@ -109,6 +112,14 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     @Override
     public synchronized void started(PrimaryTerm term) {
         end();
+        if (broker.isBelowFloor()) {
+            postponed = Optional.of(term);
+        } else {
+            begin(term);
+        }
+    }
+
+    private void begin(PrimaryTerm term) {
         Executor afterGathering =
                 CompletableFuture.delayedExecutor(PINGS_GATHER.toMillis(), TimeUnit.MILLISECONDS, timer);
         HostMonitor hosts = new HostMonitor(term, broker, clock, outages, afterGathering);
@@ -143,6 +154,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
 
     @Override
     public synchronized void ended(PrimaryTerm term) {
+        postponed = postponed.filter(waiting -> waiting.number() != term.number());
         if (tasks.filter(present -> present.term().number() == term.number()).isPresent()) {
             end();
             LOG.info("tasks of the primary stop, term={}", term.number());
@@ -155,7 +167,14 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
      * @param isLed whether the site has a primary
      */
     public void look(boolean isLed) {
-        outages.saw(isLed);
+        outages.saw(isLed && !broker.isBelowFloor());
+        if (postponed.isPresent()) {
+            resume();
+        }
+    }
+
+    private synchronized void resume() {
+        postponed.ifPresent(this::started);
     }
 
     @Override
@@ -196,6 +215,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
             present.power().end();
         });
         tasks = Optional.empty();
+        postponed = Optional.empty();
     }
 
     private Future<?> repeat(String duty, Runnable tick, Duration interval) {

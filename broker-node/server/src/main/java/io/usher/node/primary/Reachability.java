@@ -97,7 +97,6 @@ public final class Reachability {
         return probes.reaches(from, to)
                 .thenApply(Optional::of)
                 .exceptionally(failure -> {
-                    // Also a broker of an older release.
                     LOG.debug("cannot ask broker={} whether it reaches broker={}", from.id(), to.id(), failure);
                     return Optional.empty();
                 })

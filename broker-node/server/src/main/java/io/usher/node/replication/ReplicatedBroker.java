@@ -1,6 +1,7 @@
 package io.usher.node.replication;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
@@ -46,6 +47,17 @@ public interface ReplicatedBroker {
     default <T> CompletionStage<ReadResult<T>> readOn(
             Executor thread, Freshness freshness, Deadline deadline, Function<BrokerView, T> query) {
         return read(freshness, deadline, query);
+    }
+
+    /** The feature level of the site, as far as this broker knows; empty until it knows the site. Takes no lock. */
+    default Optional<FeatureLevel> siteLevel() {
+        return Optional.of(FeatureLevel.highest());
+    }
+
+    /** Whether the site has to be raised before this broker serves it, as far as this broker knows. */
+    default boolean isBelowFloor() {
+        Optional<FeatureLevel> level = siteLevel();
+        return level.isPresent() && !level.get().covers(FeatureLevel.FLOOR);
     }
 
     /** The log time that an entry would get now, as this broker reckons it; empty if it keeps no time of its own. */

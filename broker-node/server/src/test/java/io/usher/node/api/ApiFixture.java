@@ -144,7 +144,11 @@ public final class ApiFixture implements AutoCloseable {
                 .intercept(new AsSomebody())
                 .intercept(new Authorization(() -> RoleTable.EMPTY, List.of()))
                 .addService(new SiteGrpc(
-                        calls, new SiteUpgrade(primary, new SupportedLevels(new BrokerId("b1"), "0.2.0", control))))
+                        calls,
+                        new SiteUpgrade(
+                                primary,
+                                new SupportedLevels(new BrokerId("b1"), "0.2.0", control),
+                                FakeControl::savedBackup)))
                 .addService(new RoleGrpc(calls))
                 .addService(SampleCluster.service(calls, control))
                 .addService(SampleAuthority.service(calls))

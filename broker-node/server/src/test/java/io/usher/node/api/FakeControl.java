@@ -21,6 +21,7 @@ import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.proto.v1.BrokerStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -186,5 +187,10 @@ public final class FakeControl implements GroupControl, OtherBrokers {
     public CompletionStage<Void> handOver(BrokerId to) {
         broker.apply(new RecordLead(to, ++term));
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Stands for the backup before an upgrade. */
+    public static CompletionStage<Path> savedBackup() {
+        return CompletableFuture.completedFuture(Path.of("level.backup"));
     }
 }

@@ -55,7 +55,7 @@ class SiteUpgradeGrpcTest {
 
     @Test
     void isHeldBackByABrokerOfTheReleaseBefore() {
-        api.control.supported.put(B2, 0);
+        api.control.supported.put(B2, 1);
 
         Errors error = Errors.of(() -> upgrade(0));
 

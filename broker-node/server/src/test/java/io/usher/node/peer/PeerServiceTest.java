@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.LogPosition;
@@ -30,11 +29,6 @@ import io.usher.node.replication.PeerEndpoint;
 import io.usher.node.replication.PeerGroup;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
-import io.usher.proto.internal.v1.PeerServiceGrpc;
-import io.usher.proto.v1.BrokerStatus;
-import io.usher.proto.v1.ClusterServiceGrpc;
-import io.usher.proto.v1.GetBrokerStatusRequest;
-import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -199,32 +193,6 @@ class PeerServiceTest {
         List<CompletionStage<Long>> answers = new ArrayList<>();
         gone.run(() -> answers.add(link().readIndex(peer, SOON)));
         assertThat(join(answers.get(0))).isEqualTo(812);
-    }
-
-    @Test
-    void asksABrokerOfTheFirstReleaseHowItStandsInstead() throws IOException {
-        BrokerStatus.Builder status =
-                BrokerStatus.newBuilder().setBroker(SELF.value()).setTerm(9);
-        Server old = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(new PeerServiceGrpc.PeerServiceImplBase() {})
-                .addService(new ClusterServiceGrpc.ClusterServiceImplBase() {
-                    @Override
-                    public void getBrokerStatus(
-                            GetBrokerStatusRequest request, StreamObserver<GetBrokerStatusResponse> observer) {
-                        observer.onNext(GetBrokerStatusResponse.newBuilder()
-                                .setStatus(status)
-                                .build());
-                        observer.onCompleted();
-                    }
-                })
-                .build()
-                .start();
-        open.add(old::shutdownNow);
-        Peer before = new Peer(SELF, "127.0.0.1:1", "127.0.0.1:" + old.getPort());
-
-        assertThat(join(link().term(before, GROUP, SOON))).isEqualTo(9);
-        status.setRole(BrokerStatus.Role.ROLE_STARTING);
-        assertThatThrownBy(() -> join(link().term(before, GROUP, SOON))).hasMessageContaining("does not know its term");
     }
 
     @Test

@@ -50,27 +50,6 @@ class PeerStatusesTest {
         }
     }
 
-    @Test
-    void doesNotTakeAnOlderBrokerForTheOneWhoseAddressItHas() throws Exception {
-        InetSocketAddress address = freeAddress();
-        Peer lost = new Peer(new BrokerId("b3"), "127.0.0.1:1", "127.0.0.1:" + address.getPort());
-        Server older = NettyServerBuilder.forAddress(address)
-                .addService(new Answering())
-                .build()
-                .start();
-        try (PeerChannels channels = new PeerChannels(new SiteId("test"), Optional.empty())) {
-            PeerStatuses statuses = new PeerStatuses(
-                    new BrokerId("b1"), () -> new GroupMembers(List.of(lost), List.of()), id -> "", channels, "group");
-
-            assertThatThrownBy(() -> statuses.ask(lost.id(), Deadline.after(Duration.ofSeconds(20)))
-                            .toCompletableFuture()
-                            .get())
-                    .hasMessageContaining("broker b2 has its address");
-        } finally {
-            older.shutdownNow().awaitTermination();
-        }
-    }
-
     private static BrokerStatus ask(PeerStatuses statuses) throws ExecutionException, InterruptedException {
         return statuses.ask(OTHER, Deadline.after(Duration.ofSeconds(20)))
                 .toCompletableFuture()

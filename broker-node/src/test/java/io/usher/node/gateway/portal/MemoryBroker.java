@@ -134,7 +134,8 @@ final class MemoryBroker implements AutoCloseable {
                                 calls,
                                 new SiteUpgrade(
                                         PrimaryCalls.hereOnly(control),
-                                        new SupportedLevels(control.self(), "", control))),
+                                        new SupportedLevels(control.self(), "", control),
+                                        FakeControl::savedBackup)),
                         SampleGroup.service(calls, log, ""),
                         new SessionGrpc(calls, tickets, watches),
                         new QueueGrpc(calls, new AssignmentWatches(calls, tickets)),

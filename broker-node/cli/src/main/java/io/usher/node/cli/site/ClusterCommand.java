@@ -87,7 +87,6 @@ public final class ClusterCommand extends CommandGroup {
                 if (response.hasSharedAddress()) {
                     printer.line(SharedAddressCommands.describe(response.getSharedAddress()));
                 }
-                UnfinishedUpgradeNote.of(response).ifPresent(printer::line);
                 warnings(response).forEach(warning -> err.println("warning: " + warning));
             }
             if (!response.getHasQuorum()) {

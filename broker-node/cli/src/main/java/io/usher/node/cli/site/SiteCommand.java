@@ -50,9 +50,6 @@ public final class SiteCommand extends CommandGroup {
                     SiteServiceGrpc.getGetSiteMethod(),
                     GetSiteRequest.newBuilder().setConsistency(consistency()).build());
             printer.one(response, response.getSite(), SiteTable.view());
-            if (printer.isForPeople()) {
-                UnfinishedUpgradeNote.of(broker).ifPresent(printer::line);
-            }
             return ExitCode.DONE;
         }
     }

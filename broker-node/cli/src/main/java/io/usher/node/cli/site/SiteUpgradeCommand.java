@@ -14,13 +14,14 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The last step of an upgrade. */
+/** Finishes an upgrade that waits for gateways or hosts. */
 @Command(
         name = "upgrade",
         description = {
-            "Finish an upgrade: enable the features of the new version, once every broker runs it.",
-            "Before that, each broker can return to the previous version; afterwards none can, and no broker of"
-                    + " the previous version can be added. Refused unless every broker answers and supports it.",
+            "Finish an upgrade now, without waiting for gateways and hosts.",
+            "An upgrade finishes by itself when all brokers and all connected gateways and hosts run the new version."
+                    + " This command needs only the brokers. The primary saves a backup first; afterwards no broker can"
+                    + " return to the previous version.",
             "--dry-run shows the level that every broker supports; exit code 4 means not yet."
         },
         footer = {"  usher site upgrade --dry-run", "  usher site upgrade"})

@@ -12,10 +12,7 @@ import io.usher.node.wire.SiteHeader;
 import io.usher.proto.v1.ErrorReason;
 import java.util.Objects;
 
-/**
- * Refuses calls of brokers of another site: an address may belong to another site by now. Brokers of older releases
- * send no site header and are accepted. Thread-safe.
- */
+/** Refuses calls of brokers of another site: an address may belong to another site by now. Thread-safe. */
 public final class SiteGuard implements ServerInterceptor {
 
     private final SiteId site;
@@ -30,7 +27,7 @@ public final class SiteGuard implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        String meant = Objects.requireNonNullElse(headers.get(SiteHeader.KEY), site.value());
+        String meant = Objects.requireNonNullElse(headers.get(SiteHeader.KEY), "");
         if (meant.equals(site.value())
                 || except.equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);

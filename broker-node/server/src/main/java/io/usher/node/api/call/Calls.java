@@ -10,6 +10,7 @@ import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Deadline;
+import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;
@@ -26,6 +27,7 @@ public final class Calls {
     private static final long MAX_RESPONSE_RESERVE_NANOS = 100_000_000;
 
     private final ReplicatedBroker broker;
+    private final ReplicatedBroker unguarded;
     private final Headers headers;
     private final ApiSettings settings;
     private final InstantSource clock;
@@ -45,7 +47,8 @@ public final class Calls {
         this.clock = clock;
         this.quotas = new AccountQuotas(clock);
         this.clocks = new ClockCheck(clock, broker::currentLogTime);
-        this.broker = broker;
+        this.broker = new FloorGuard(broker);
+        this.unguarded = broker;
         this.headers = headers;
         this.settings = settings;
     }
@@ -65,9 +68,17 @@ public final class Calls {
 
     /** Creates a call on the thread on which gRPC delivered it, and answers when the work is done. */
     public <R> void answer(StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
+        answer(open(), observer, work);
+    }
+
+    /** The same for the few calls that a site below the floor needs: status, backup, and what lets it be raised. */
+    public <R> void answerAtAnyLevel(StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
+        answer(openAtAnyLevel(remaining()), observer, work);
+    }
+
+    private static <R> void answer(Call call, StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
         // With a cancel handler, answering a client that has disconnected does nothing instead of throwing.
         ((ServerCallStreamObserver<R>) observer).setOnCancelHandler(() -> {});
-        Call call = open();
         CompletionStage<R> answer;
         try {
             answer = work.apply(call);
@@ -94,6 +105,11 @@ public final class Calls {
     /** Returns a call with its own deadline, for work outside of a unary call. */
     public Call open(Duration time) {
         return new Call(broker, headers, Deadline.after(time));
+    }
+
+    /** The same, past the {@link FloorGuard}. */
+    public Call openAtAnyLevel(Duration time) {
+        return new Call(unguarded, headers, Deadline.after(time));
     }
 
     /** Returns which names mean the same user or group, as far as this broker knows. */

@@ -33,11 +33,11 @@ public final class ApiException extends RuntimeException {
         return new ApiException(reason, List.of(details));
     }
 
-    ErrorReason reason() {
+    public ErrorReason reason() {
         return reason;
     }
 
-    List<Detail> details() {
+    public List<Detail> details() {
         return details;
     }
 }

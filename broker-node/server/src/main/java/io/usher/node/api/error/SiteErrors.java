@@ -31,8 +31,8 @@ final class SiteErrors {
                 "FEATURE_LEVEL_TOO_LOW",
                 row(
                         Code.FAILED_PRECONDITION,
-                        "this needs feature level {needed}, the site is at {found}; raise it with 'usher site upgrade'"
-                                + " once every broker supports it"),
+                        "this needs feature level {needed}, the site is at {found}; finish the upgrade:"
+                                + " 'usher cluster status' names the machines that it waits for"),
                 "FEATURE_LEVEL_LOWERED",
                 row(
                         Code.FAILED_PRECONDITION,
@@ -43,6 +43,16 @@ final class SiteErrors {
                         Code.FAILED_PRECONDITION,
                         "the site stays at feature level {level}: {asked} is not supported by {held_back_by}; start or"
                                 + " upgrade these brokers, or remove them"),
+                "UPGRADE_BACKUP_FAILED",
+                row(
+                        Code.FAILED_PRECONDITION,
+                        "the feature level was not raised, because the backup before it failed: {detail}; check the"
+                                + " disk of the storage directory"),
+                "PROGRAM_TOO_OLD",
+                row(
+                        Code.FAILED_PRECONDITION,
+                        "this {program} is older than release {oldest}, and the brokers run {version}; install that"
+                                + " on its machine"),
                 "BROKER_TOO_OLD",
                 row(
                         Code.FAILED_PRECONDITION,

@@ -14,7 +14,6 @@ import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.primary.JoiningBrokers.JoiningBroker;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
-import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.replication.GroupMembers;
 import io.usher.node.replication.Peer;
@@ -141,7 +140,6 @@ public final class BrokerAddition {
             return CompletableFuture.completedFuture(state);
         }
         JoiningBroker joiner = joiner(id);
-        refuseOlderAtTakenAddress(joiner, members);
         Peer peer = roomFor(joiner, members);
         return (standby ? control.addStandby(peer) : control.add(peer))
                 .thenCompose(done -> answerFor(call.until(Deadline.after(TO_REGISTER)), id))
@@ -189,18 +187,6 @@ public final class BrokerAddition {
                             ? ErrorReason.ERROR_REASON_BROKER_IS_STANDBY
                             : ErrorReason.ERROR_REASON_BROKER_NOT_STANDBY,
                     new Detail("broker", id.value()));
-        }
-    }
-
-    /** A broker of an older release takes the Raft calls for the former owner of its address, and never catches up. */
-    private static void refuseOlderAtTakenAddress(JoiningBroker joiner, GroupMembers members) {
-        for (Peer member : members.all()) {
-            if (member.raftAddress().equals(joiner.peer().raftAddress())
-                    && FeatureLevel.THIRD.covers(joiner.highest())) {
-                throw new GroupChangeException("broker " + joiner.peer().id() + " has the address of broker "
-                        + member.id() + ", and its version cannot share one: first run 'usher broker remove "
-                        + member.id() + "'");
-            }
         }
     }
 

@@ -110,7 +110,7 @@ public final class BrokerGrpc extends BrokerServiceGrpc.BrokerServiceImplBase {
 
     @Override
     public void promoteBroker(PromoteBrokerRequest request, StreamObserver<PromoteBrokerResponse> observer) {
-        calls.answer(observer, call -> {
+        calls.answerAtAnyLevel(observer, call -> {
             BrokerId id = new FieldChecks()
                     .checkRequestId(request.getRequestId())
                     .required("name", () -> Names.broker(request.getName()));
@@ -138,7 +138,7 @@ public final class BrokerGrpc extends BrokerServiceGrpc.BrokerServiceImplBase {
 
     @Override
     public void removeBroker(RemoveBrokerRequest request, StreamObserver<RemoveBrokerResponse> observer) {
-        calls.answer(observer, call -> {
+        calls.answerAtAnyLevel(observer, call -> {
             BrokerId id = new FieldChecks()
                     .checkRequestId(request.getRequestId())
                     .required("name", () -> Names.broker(request.getName()));

@@ -14,30 +14,48 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.SiteMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
+import io.usher.node.wire.CallFailures;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.SiteServiceGrpc;
 import io.usher.proto.v1.UpgradeSiteRequest;
 import io.usher.proto.v1.UpgradeSiteResponse;
 import io.usher.proto.v1.UpgradeSiteResponse.BrokerLevel;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Raises the feature level of the site. A broker of an older version stops at a command that it does not know, so the
- * primary asks every broker at that moment, and all have to answer. The called broker asks first as well, since a
- * primary of an older version does not know this call. Thread-safe.
+ * Raises the feature level of the site, after a backup. A broker stops at a level that it does not support, so every
+ * broker is asked at that moment, and all have to answer. Thread-safe.
  */
 public final class SiteUpgrade {
 
+    /** The detail of a refusal that names the brokers which hold the level back. */
+    static final String HOLDERS = "held_back_by";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SiteUpgrade.class);
+
     private final PrimaryCalls primary;
     private final SupportedLevels levels;
+    private final Supplier<CompletionStage<Path>> backup;
 
-    /** @param primary forwards calls that only the primary can serve */
-    public SiteUpgrade(PrimaryCalls primary, SupportedLevels levels) {
+    /**
+     * Raises nothing yet.
+     *
+     * @param primary forwards calls that only the primary can serve
+     * @param backup saves the state on this broker, and returns the file
+     */
+    public SiteUpgrade(PrimaryCalls primary, SupportedLevels levels, Supplier<CompletionStage<Path>> backup) {
         this.primary = primary;
         this.levels = levels;
+        this.backup = backup;
     }
 
     public CompletionStage<UpgradeSiteResponse> run(Call call, UpgradeSiteRequest request) {
@@ -51,15 +69,34 @@ public final class SiteUpgrade {
         }
         UpgradeSiteRequest exact =
                 request.toBuilder().setFeatureLevel(wanted.value()).build();
-        return call.read(Freshness.STALE, BrokerView::site)
-                .thenCompose(found -> checked(site(found), wanted))
-                .thenCompose(asked -> primary.serve(
-                        call,
-                        SiteServiceGrpc.getUpgradeSiteMethod(),
-                        exact,
-                        control -> call.read(Freshness.LINEARIZABLE, BrokerView::site)
-                                .thenCompose(found -> checked(site(found), wanted))
-                                .thenCompose(all -> raise(call, wanted, all))));
+        return primary.serve(call, SiteServiceGrpc.getUpgradeSiteMethod(), exact, control -> raise(call, wanted));
+    }
+
+    /** Asks the brokers again after the backup, during which one may have been rolled back. */
+    CompletionStage<UpgradeSiteResponse> raise(Call call, FeatureLevel wanted) {
+        return call.read(Freshness.LINEARIZABLE, BrokerView::site)
+                .thenApply(SiteUpgrade::site)
+                .thenCompose(site -> site.featureLevel().covers(wanted)
+                        ? levels.ask(wanted)
+                        : checked(site, wanted)
+                                .thenCompose(asked -> saved(site))
+                                .thenCompose(file -> checked(site, wanted)))
+                .thenCompose(asked -> commit(call, wanted, asked));
+    }
+
+    private CompletionStage<Path> saved(Site site) {
+        return backup.get().handle((file, failure) -> {
+            if (failure == null) {
+                LOG.info("saved the state at feature level {} as {}", site.featureLevel(), file);
+                return file;
+            }
+            if (CallFailures.unwrap(failure) instanceof UncheckedIOException e) {
+                throw ApiException.of(
+                        ErrorReason.ERROR_REASON_UPGRADE_BACKUP_FAILED,
+                        new Detail("detail", String.valueOf(e.getCause())));
+            }
+            throw new CompletionException(CallFailures.unwrap(failure));
+        });
     }
 
     private static FeatureLevel wanted(UpgradeSiteRequest request) {
@@ -73,19 +110,17 @@ public final class SiteUpgrade {
         return found.value().orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.SITE_NOT_FOUNDED)));
     }
 
-    /** If the site has the level already, the brokers need not be asked: a repeated request succeeds. */
     private CompletionStage<List<BrokerLevel>> checked(Site site, FeatureLevel wanted) {
         return levels.ask(wanted).thenApply(asked -> {
             List<BrokerLevel> holders =
                     asked.stream().filter(BrokerLevel::getHoldsBack).toList();
-            if (!holders.isEmpty() && !site.featureLevel().covers(wanted)) {
+            if (!holders.isEmpty()) {
                 throw ApiException.of(
                         ErrorReason.ERROR_REASON_FEATURE_LEVEL_HELD_BACK,
                         new Detail("level", site.featureLevel().toString()),
                         new Detail("asked", wanted.toString()),
                         new Detail(
-                                "held_back_by",
-                                holders.stream().map(SiteUpgrade::text).collect(Collectors.joining(", "))));
+                                HOLDERS, holders.stream().map(SiteUpgrade::text).collect(Collectors.joining(", "))));
             }
             return asked;
         });
@@ -98,7 +133,8 @@ public final class SiteUpgrade {
                 : holder.getBroker() + " (" + holder.getError() + ")";
     }
 
-    private static CompletionStage<UpgradeSiteResponse> raise(Call call, FeatureLevel wanted, List<BrokerLevel> asked) {
+    private static CompletionStage<UpgradeSiteResponse> commit(
+            Call call, FeatureLevel wanted, List<BrokerLevel> asked) {
         return call.submit(new RaiseFeatureLevel(wanted))
                 .thenApply(Call::accepted)
                 .thenApply(committed -> response(((SiteAnswer) committed.reply()).site(), wanted, asked)

@@ -33,15 +33,12 @@ public final class SupportedLevels {
         this.others = others;
     }
 
-    /** Returns the level that a broker reports; a release from before there were levels reports none. */
-    static int highestOf(BrokerStatus status) {
-        return Math.max(FeatureLevel.FIRST.value(), status.getHighestFeatureLevel());
-    }
-
     /** Returns the highest level that all brokers support; empty when one of them did not answer. */
     public static OptionalInt attainable(List<BrokerStatus> statuses) {
         return statuses.stream().allMatch(status -> status.getError().isEmpty())
-                ? statuses.stream().mapToInt(SupportedLevels::highestOf).min()
+                ? statuses.stream()
+                        .mapToInt(BrokerStatus::getHighestFeatureLevel)
+                        .min()
                 : OptionalInt.empty();
     }
 
@@ -83,8 +80,8 @@ public final class SupportedLevels {
         return BrokerLevel.newBuilder()
                 .setBroker(status.getBroker())
                 .setVersion(status.getVersion())
-                .setHighestFeatureLevel(hasAnswered ? highestOf(status) : 0)
-                .setHoldsBack(!hasAnswered || highestOf(status) < wanted.value())
+                .setHighestFeatureLevel(status.getHighestFeatureLevel())
+                .setHoldsBack(!hasAnswered || status.getHighestFeatureLevel() < wanted.value())
                 .setError(status.getError())
                 .build();
     }

@@ -12,8 +12,8 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.proto.v1.ErrorReason;
 
 /**
- * Refuses requests that are larger than their service allows, and turns uncaught exceptions of a handler into a fault
- * that reveals no internals. Thread-safe.
+ * Refuses requests that are larger than their service allows or come from {@link OldPrograms}, and turns uncaught
+ * exceptions of a handler into a fault that reveals no internals. Thread-safe.
  */
 final class RequestGuard implements ServerInterceptor {
 
@@ -21,18 +21,20 @@ final class RequestGuard implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         int limit = ServerLimits.messageBytes(call.getMethodDescriptor().getFullMethodName());
-        return new Guarded<>(next.startCall(call, headers), call, limit);
+        return new Guarded<>(next.startCall(call, headers), call, headers, limit);
     }
 
     private static final class Guarded<Q, R> extends SimpleForwardingServerCallListener<Q> {
 
         private final ServerCall<Q, R> call;
+        private final Metadata headers;
         private final int limit;
         private boolean refused;
 
-        Guarded(ServerCall.Listener<Q> delegate, ServerCall<Q, R> call, int limit) {
+        Guarded(ServerCall.Listener<Q> delegate, ServerCall<Q, R> call, Metadata headers, int limit) {
             super(delegate);
             this.call = call;
+            this.headers = headers;
             this.limit = limit;
         }
 
@@ -44,7 +46,10 @@ final class RequestGuard implements ServerInterceptor {
                         new Detail("detail", sized.getSerializedSize() + " bytes, at most " + limit)));
                 return;
             }
-            guarded(() -> super.onMessage(message));
+            guarded(() -> {
+                OldPrograms.refuse(message, headers);
+                super.onMessage(message);
+            });
         }
 
         @Override

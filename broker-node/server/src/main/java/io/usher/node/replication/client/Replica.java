@@ -6,6 +6,7 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
@@ -39,7 +40,7 @@ public final class Replica {
     private Broker broker = Broker.empty();
     private Position position = Position.START;
     private volatile RoleTable roles = RoleTable.EMPTY;
-    private volatile FeatureLevel featureLevel = FeatureLevel.FIRST;
+    private volatile Optional<FeatureLevel> siteLevel = Optional.empty();
     private volatile NameForm names = NameForm.TO_THE_LETTER;
     private volatile SecondFactorPolicy secondFactorPolicy = SecondFactorPolicy.OFF;
 
@@ -95,7 +96,7 @@ public final class Replica {
             observer.applied(broker.view());
             position = entryPosition;
             roles = broker.view().roles();
-            featureLevel = broker.view().featureLevel();
+            siteLevel = broker.view().site().map(Site::featureLevel);
             names = broker.view().names();
             secondFactorPolicy = broker.view().securitySettings().secondFactor();
         } finally {
@@ -133,7 +134,7 @@ public final class Replica {
             observer.restored(broker.view());
             position = capture.position();
             roles = broker.view().roles();
-            featureLevel = broker.view().featureLevel();
+            siteLevel = broker.view().site().map(Site::featureLevel);
             names = broker.view().names();
             secondFactorPolicy = broker.view().securitySettings().secondFactor();
         } finally {
@@ -161,7 +162,12 @@ public final class Replica {
 
     /** The feature level of the site. Takes no lock, since every command reads it. */
     public FeatureLevel featureLevel() {
-        return featureLevel;
+        return siteLevel.orElse(FeatureLevel.FIRST);
+    }
+
+    /** The same; empty until the site is founded. */
+    public Optional<FeatureLevel> siteLevel() {
+        return siteLevel;
     }
 
     /** Runs a query on the current state. */

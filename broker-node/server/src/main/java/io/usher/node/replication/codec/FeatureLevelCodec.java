@@ -2,9 +2,7 @@ package io.usher.node.replication.codec;
 
 import io.usher.core.model.broker.FeatureLevel;
 
-/**
- * Converts feature levels. The first is encoded as 0, which takes no bytes: releases that know no other can read it.
- */
+/** Converts feature levels. The first is encoded as 0, since stored data of that level names none. */
 final class FeatureLevelCodec {
 
     private FeatureLevelCodec() {}

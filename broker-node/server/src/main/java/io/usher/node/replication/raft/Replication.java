@@ -3,6 +3,7 @@ package io.usher.node.replication.raft;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
@@ -249,6 +250,11 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
                 .thenCompose(refused -> refused.isPresent()
                         ? CompletableFuture.failedFuture(refused.get())
                         : clock.submit(router, submission));
+    }
+
+    @Override
+    public Optional<FeatureLevel> siteLevel() {
+        return replica.siteLevel();
     }
 
     @Override

@@ -142,7 +142,7 @@ public final class StorageDirectory implements AutoCloseable {
      * Fills an empty directory for a broker that joins an existing site, so that its first start joins it.
      *
      * @param origin the backup that the site was founded from
-     * @param raft its Raft group; empty when the site does not say, since brokers of release 0.1.0 founded it
+     * @param raft its Raft group; empty for the one that follows from the site and its origin
      * @throws IOException when it is not empty, or cannot be written
      */
     public static void join(PeerGroup group, StorageSettings settings, Optional<SiteOrigin> origin, Optional<UUID> raft)

@@ -58,13 +58,6 @@ function ofBrokers(status) {
       found.push({ level: "warning", text: `Broker ${broker.broker} is ${count(broker.lag)} log entries behind.` });
     }
   }
-  if (status.attainableFeatureLevel > status.featureLevel) {
-    found.push({
-      level: "notice",
-      text: `The site is at feature level ${status.featureLevel}, but all brokers support `
-        + `${status.attainableFeatureLevel}: see 'usher site upgrade'.`
-    });
-  }
   return found;
 }
 

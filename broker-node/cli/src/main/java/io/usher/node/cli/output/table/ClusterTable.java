@@ -31,7 +31,7 @@ public final class ClusterTable {
                     answered("DISK-FREE", true, status -> Wording.bytes(status.getDiskFreeBytes())),
                     answered("UPTIME", true, status -> Wording.span(status.getUptime())),
                     answered("VERSION", false, ClusterTable::version),
-                    answered("SUPPORTS", true, status -> "level " + Math.max(1, status.getHighestFeatureLevel()))));
+                    answered("SUPPORTS", true, status -> "level " + status.getHighestFeatureLevel())));
 
     private ClusterTable() {}
 
