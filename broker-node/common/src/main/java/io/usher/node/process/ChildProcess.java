@@ -3,8 +3,10 @@ package io.usher.node.process;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,10 +17,18 @@ public final class ChildProcess implements AutoCloseable {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
     private static final int FIRST_JDK_TO_DEPRECATE_VFORK = 25;
 
-    private final Process process;
+    /**
+     * Leads a process group with the program, and kills the group at SIGTERM. timeout(1) cannot be left to do that: the
+     * one of uutils, as on Ubuntu 26.04, signals only its direct child.
+     */
+    private static final String GROUP_LEADER = "trap 'kill -KILL 0' TERM; exec 3<&0; (exec \"$@\") <&3 3<&- & wait $!";
 
-    private ChildProcess(Process process) {
+    private final Process process;
+    private final boolean isSupervised;
+
+    private ChildProcess(Process process, boolean isSupervised) {
         this.process = process;
+        this.isSupervised = isSupervised;
     }
 
     /** A limit other than time, such as the size of an {@link OutputFile}. */
@@ -41,7 +51,15 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts the program. {@link ProgramErrors} describes a failure. */
     public static ChildProcess start(ProcessBuilder program) throws IOException {
-        return new ChildProcess(program.start());
+        return new ChildProcess(program.start(), false);
+    }
+
+    /** Starts a program that is killed with its process group after a time, whatever has become of this process. */
+    static ChildProcess startSupervised(ProcessBuilder program, Duration time) throws IOException {
+        String seconds = BigDecimal.valueOf(time.toMillis(), 3).toPlainString();
+        List<String> line = new ArrayList<>(List.of("timeout", seconds, "setsid", "sh", "-c", GROUP_LEADER, "sh"));
+        line.addAll(program.command());
+        return new ChildProcess(program.command(line).start(), true);
     }
 
     public OutputStream stdin() {
@@ -105,6 +123,14 @@ public final class ChildProcess implements AutoCloseable {
     @Override
     public void close() {
         List<ProcessHandle> descendants = isAlive() ? process.descendants().toList() : List.of();
+        if (isSupervised && isAlive()) {
+            // Only the group's leader reaches processes whose parent has exited, so it must live to get the signal.
+            List<ProcessHandle> leader = process.children().toList();
+            leader.forEach(ProcessHandle::destroy);
+            process.destroy();
+            descendants.stream().filter(other -> !leader.contains(other)).forEach(ProcessHandle::destroyForcibly);
+            return;
+        }
         // The parent first: a script would go on with its next command when its child dies.
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);

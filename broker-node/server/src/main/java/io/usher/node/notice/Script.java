@@ -1,16 +1,14 @@
 package io.usher.node.notice;
 
 import io.usher.node.api.NotificationMessages.Message;
-import io.usher.node.process.ChildProcess;
-import io.usher.node.process.OutputFile;
 import io.usher.node.process.ProgramErrors;
+import io.usher.node.process.ProgramRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class Script implements Receiver {
 
     private static final int LOGGED_BYTES = 2_048;
-    private static final int MAXIMUM_PRINTED_BYTES = 1 << 20;
-    private static final int LOOKS_PER_SECOND = 20;
-    private static final int PAUSE_MILLIS = 1_000 / LOOKS_PER_SECOND;
+    private static final ProgramRunner RUNNER =
+            new ProgramRunner(Duration.ofSeconds(SECONDS), 1 << 20, ProgramRunner.Mode.WITH_BACKGROUND);
     private static final Logger LOG = LoggerFactory.getLogger(Script.class);
 
     private final List<String> command;
@@ -39,9 +36,9 @@ public final class Script implements Receiver {
         try {
             // A file instead of a pipe, because a program may read nothing.
             Path given = Files.createTempFile("usher-", ".notice");
-            try (OutputFile printed = OutputFile.create()) {
+            try {
                 Files.writeString(given, message.json());
-                return run(message, given, printed);
+                return run(message, given);
             } finally {
                 Files.deleteIfExists(given);
             }
@@ -54,56 +51,25 @@ public final class Script implements Receiver {
         }
     }
 
-    private Optional<String> run(Message message, Path given, OutputFile printed)
-            throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectInput(given.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(printed.redirect());
+    private Optional<String> run(Message message, Path given) throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectInput(given.toFile()).redirectErrorStream(true);
         builder.environment().put("NOTIFICATION_ID", message.id());
         builder.environment().put("NOTIFICATION_TEXT", message.text());
-        ChildProcess process = ChildProcess.start(builder);
-        try (process) {
-            Optional<String> excess = await(process, printed);
-            if (excess.isPresent() || process.exitStatus() == 0) {
-                return excess;
+        try (ProgramRunner.Result result = RUNNER.run(builder, "")) {
+            if (result.status() > 0) {
+                LOG.warn(
+                        "the program of notifications.script printed: {}",
+                        result.output().singleLine(LOGGED_BYTES));
             }
-            LOG.warn("the program of notifications.script printed: {}", printed.singleLine(LOGGED_BYTES));
-            return Optional.of("the script exited with status " + process.exitStatus());
-        } finally {
-            new OutputHolders(printed.path()).end();
+            return switch (result.end()) {
+                case TIMED_OUT -> Optional.of("the script did not end within " + SECONDS + " s");
+                case TOO_MUCH_OUTPUT -> Optional.of("the script printed too much");
+                case EXITED ->
+                    result.status() == 0
+                            ? Optional.empty()
+                            : Optional.of("the script exited with status " + result.status());
+            };
         }
-    }
-
-    /**
-     * Returns the limit that the program exceeded, if any. Processes that it left running may use the rest of the time.
-     */
-    private static Optional<String> await(ChildProcess process, OutputFile printed)
-            throws IOException, InterruptedException {
-        OutputHolders holders = new OutputHolders(printed.path());
-        for (int looks = 0; looks < SECONDS * LOOKS_PER_SECOND; looks++) {
-            if (process.awaitExit(Duration.ofMillis(PAUSE_MILLIS))) {
-                if (!holders.goesOn()) {
-                    return Optional.empty();
-                }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            }
-            if (printed.size() > MAXIMUM_PRINTED_BYTES) {
-                return unlessEnded(process, "the script printed too much");
-            }
-        }
-        return unlessEnded(process, "the script did not end within " + SECONDS + " s");
-    }
-
-    /**
-     * The exit status of the script says whether the notification was delivered, regardless of the processes it left
-     * running.
-     */
-    private static Optional<String> unlessEnded(ChildProcess process, String excess) {
-        if (process.isAlive()) {
-            return Optional.of(excess);
-        }
-        LOG.warn("ending processes that the program of notifications.script left running and that still print");
-        return Optional.empty();
     }
 }

@@ -1,22 +1,16 @@
 package io.usher.node.power;
 
 import com.google.common.base.Ascii;
-import io.usher.node.process.ChildProcess;
-import io.usher.node.process.OutputFile;
 import io.usher.node.process.ProgramErrors;
+import io.usher.node.process.ProgramRunner;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the program of a driver, without a shell. It runs under timeout(1), which kills it and its process group at the
- * deadline even if this broker has been killed or suspended meanwhile.
- */
+/** The program of a driver, and what its results mean. It has no effect after the deadline of its call. */
 public final class DriverProgram {
 
     private static final int MAX_READ_BYTES = 2_048;
@@ -47,52 +41,27 @@ public final class DriverProgram {
      */
     public String exchange(DriverCall call, String input, String... arguments)
             throws DriverException, InterruptedException {
-        try (OutputFile output = OutputFile.create();
-                OutputFile errors = OutputFile.create()) {
-            int status = run(call, input, List.of(arguments), output, errors);
-            if (status != 0) {
-                throw failure(call, arguments[0], status, errors.singleLine(MAX_READ_BYTES));
+        ProcessBuilder program = new ProcessBuilder(
+                Stream.concat(command.stream(), Stream.of(arguments)).toList());
+        // The answers of virsh are translated otherwise.
+        program.environment().put("LC_ALL", "C");
+        ProgramRunner runner = new ProgramRunner(call.remaining(), MAX_PRINTED_BYTES, ProgramRunner.Mode.SUPERVISED);
+        try (ProgramRunner.Result result = runner.run(program, input)) {
+            if (result.end() == ProgramRunner.End.TOO_MUCH_OUTPUT) {
+                throw new DriverException("the driver printed more than 1 MiB");
             }
-            if (output.size() > MAX_PRINTED_BYTES) {
-                throw tooMuchOutput();
+            if (result.end() == ProgramRunner.End.TIMED_OUT) {
+                throw DriverException.timedOut();
             }
-            return output.text(MAX_PRINTED_BYTES);
+            if (result.status() != 0) {
+                throw failure(
+                        call, arguments[0], result.status(), result.errors().singleLine(MAX_READ_BYTES));
+            }
+            return result.output().text(MAX_PRINTED_BYTES);
         } catch (IOException e) {
             LOG.warn("cannot run {}: {}", command.get(0), ProgramErrors.message(e));
             throw new DriverException("the driver's program cannot be run; see the broker's log");
         }
-    }
-
-    private int run(DriverCall call, String input, List<String> arguments, OutputFile output, OutputFile errors)
-            throws IOException, DriverException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of("timeout", "-s", "KILL", "--", seconds(call.remaining())));
-        line.addAll(command);
-        line.addAll(arguments);
-        ProcessBuilder builder =
-                new ProcessBuilder(line).redirectOutput(output.redirect()).redirectError(errors.redirect());
-        // The answers of virsh are translated otherwise.
-        builder.environment().put("LC_ALL", "C");
-        ChildProcess.Limit size = () -> output.size() + errors.size() > MAX_PRINTED_BYTES;
-        try (ChildProcess process = ChildProcess.start(builder)) {
-            send(process, input);
-            if (process.awaitExit(call.remaining(), size)) {
-                return process.exitStatus();
-            }
-            throw size.isExceeded() ? tooMuchOutput() : DriverException.timedOut();
-        }
-    }
-
-    /** A program may end without reading its input, so only its exit status counts. */
-    private static void send(ChildProcess process, String input) {
-        try {
-            process.sendInput(input);
-        } catch (IOException e) {
-            LOG.debug("the driver did not read its input", e);
-        }
-    }
-
-    private static DriverException tooMuchOutput() {
-        return new DriverException("the driver printed more than 1 MiB");
     }
 
     /** What a program prints may hold a password, so it stays out of the exception. */
@@ -107,9 +76,5 @@ public final class DriverProgram {
                 status,
                 JOIN_TOKEN.matcher(errors).replaceAll("(token)"));
         return new DriverException("'" + verb + "' exited with status " + status + "; see the broker's log");
-    }
-
-    private static String seconds(Duration time) {
-        return BigDecimal.valueOf(time.toMillis(), 3).toPlainString();
     }
 }

@@ -1,10 +1,11 @@
 package io.usher.node.agent.session;
 
+import io.usher.node.agent.session.SessionSourceException.Kind;
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
-import io.usher.node.process.ChildProcess;
-import io.usher.node.process.OutputFile;
 import io.usher.node.process.ProgramErrors;
+import io.usher.node.process.ProgramRunner;
+import io.usher.node.process.ProgramRunner.Result;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/**
- * Runs programs that may hang, print too much or fail: each run has a time limit and a limit on its output. A run ends
- * when the program itself has ended; processes that it leaves running are not touched. Immutable.
- */
+/** Runs the programs of a host, and reports their failures as those of a session source. Immutable. */
 public final class BoundedCommand {
     /** Longest part of a program's error output that is reported. */
     private static final int MAXIMUM_ERROR_BYTES = 2048;
@@ -27,13 +24,11 @@ public final class BoundedCommand {
     /** Space that has to be left on the disk for the output: as much as programs usually write at once. */
     private static final int ROOM_BYTES = 64 << 10;
 
-    private final Duration timeLimit;
-    private final int maximumOutputBytes;
+    private final ProgramRunner runner;
 
     /** Creates a runner for programs whose output is read. */
     public BoundedCommand(Duration timeLimit, int maximumOutputBytes) {
-        this.timeLimit = timeLimit;
-        this.maximumOutputBytes = maximumOutputBytes;
+        this.runner = new ProgramRunner(timeLimit, maximumOutputBytes, ProgramRunner.Mode.PLAIN);
     }
 
     /** Creates a runner for programs whose output is discarded. */
@@ -61,23 +56,19 @@ public final class BoundedCommand {
             return SavedText.decode(print(command));
         } catch (UnreadableTextException e) {
             throw new SessionSourceException(
-                    SessionSourceException.Kind.MALFORMED,
-                    "expected " + command.get(0) + " to print UTF-8, found in " + e.getMessage(),
-                    e);
+                    Kind.MALFORMED, "expected " + command.get(0) + " to print UTF-8, found in " + e.getMessage(), e);
         }
     }
 
     /** The same as {@link #run(List)} for a program whose output is not text. */
     public byte[] print(List<String> command) throws SessionSourceException {
-        try (OutputFile output = OutputFile.create()) {
-            run(new ProcessBuilder(command).redirectOutput(output.redirect()), List.of(output));
-            byte[] bytes = output.bytes(maximumOutputBytes);
+        return run(new ProcessBuilder(command), result -> {
+            requireSuccess(command, result);
+            byte[] bytes = result.output().bytes(runner.maxBytes());
             // Fails if a full disk may have truncated the output: not every program notices.
-            Files.write(output.path(), new byte[ROOM_BYTES], StandardOpenOption.APPEND);
+            Files.write(result.output().path(), new byte[ROOM_BYTES], StandardOpenOption.APPEND);
             return bytes;
-        } catch (IOException e) {
-            throw unusable(command, e);
-        }
+        });
     }
 
     /**
@@ -86,11 +77,9 @@ public final class BoundedCommand {
      * @throws SessionSourceException if it could not be started, was too slow, or ended with another status than 0
      */
     void perform(List<String> command) throws SessionSourceException {
-        try {
-            run(new ProcessBuilder(command).redirectOutput(Redirect.DISCARD), List.of());
-        } catch (IOException e) {
-            throw unusable(command, e);
-        }
+        var unused = run(
+                new ProcessBuilder(command).redirectOutput(Redirect.DISCARD),
+                result -> requireSuccess(command, result));
     }
 
     /**
@@ -99,70 +88,58 @@ public final class BoundedCommand {
      * @throws SessionSourceException if it could not be started, was too slow, or printed too much
      */
     public Optional<String> failureOf(List<String> command) throws SessionSourceException {
-        try (OutputFile output = OutputFile.create()) {
-            int status = exitStatus(
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.redirect()),
-                    List.of(output));
-            String line =
-                    output.text(MAXIMUM_ERROR_BYTES).strip().lines().findFirst().orElse("no output");
-            return status == 0 ? Optional.empty() : Optional.of(line + " (exit status " + status + ")");
-        } catch (IOException e) {
-            throw unusable(command, e);
-        }
+        return run(new ProcessBuilder(command).redirectErrorStream(true), result -> {
+            String line = result.output()
+                    .text(MAXIMUM_ERROR_BYTES)
+                    .strip()
+                    .lines()
+                    .findFirst()
+                    .orElse("no output");
+            return result.status() == 0
+                    ? Optional.empty()
+                    : Optional.of(line + " (exit status " + result.status() + ")");
+        });
     }
 
-    private static SessionSourceException unusable(List<String> command, IOException cause) {
-        return new SessionSourceException(
-                SessionSourceException.Kind.UNAVAILABLE,
-                "expected to start " + command.get(0) + " and to read what it prints: " + ProgramErrors.message(cause),
-                cause);
-    }
-
-    private void run(ProcessBuilder program, List<OutputFile> answer) throws SessionSourceException, IOException {
-        String name = program.command().get(0);
-        try (OutputFile errors = OutputFile.create()) {
-            int status = exitStatus(
-                    program.redirectError(errors.redirect()),
-                    Stream.concat(answer.stream(), Stream.of(errors)).toList());
-            if (status != 0) {
-                throw new SessionSourceException(
-                        SessionSourceException.Kind.FAILED,
-                        "expected " + name + " to end with status 0, found " + status + ": "
-                                + errors.text(MAXIMUM_ERROR_BYTES).strip());
-            }
-        }
-    }
-
-    private int exitStatus(ProcessBuilder program, List<OutputFile> printed)
+    private static Result requireSuccess(List<String> command, Result result)
             throws SessionSourceException, IOException {
+        if (result.status() != 0) {
+            throw new SessionSourceException(
+                    Kind.FAILED,
+                    "expected " + command.get(0) + " to end with status 0, found " + result.status() + ": "
+                            + result.errors().text(MAXIMUM_ERROR_BYTES).strip());
+        }
+        return result;
+    }
+
+    /** Reads the result of a program that has exited. */
+    private interface Reading<T> {
+        T of(Result result) throws SessionSourceException, IOException;
+    }
+
+    private <T> T run(ProcessBuilder program, Reading<T> reading) throws SessionSourceException {
         String name = program.command().get(0);
-        try (ChildProcess process = ChildProcess.start(program)) {
-            process.stdin().close();
-            boolean exited = process.awaitExit(timeLimit, () -> isTooLarge(printed));
-            if (isTooLarge(printed)) {
-                throw new SessionSourceException(
-                        SessionSourceException.Kind.TOO_LARGE,
-                        "expected at most " + maximumOutputBytes + " bytes from " + name + ", found more");
-            }
-            if (!exited) {
-                throw new SessionSourceException(
-                        SessionSourceException.Kind.TIMEOUT,
-                        "expected " + name + " to end within " + timeLimit.toMillis() + " ms; it was stopped");
-            }
-            return process.exitStatus();
+        try (Result result = runner.run(program, "")) {
+            return switch (result.end()) {
+                case EXITED -> reading.of(result);
+                case TOO_MUCH_OUTPUT ->
+                    throw new SessionSourceException(
+                            Kind.TOO_LARGE,
+                            "expected at most " + runner.maxBytes() + " bytes from " + name + ", found more");
+                case TIMED_OUT ->
+                    throw new SessionSourceException(
+                            Kind.TIMEOUT,
+                            "expected " + name + " to end within "
+                                    + runner.timeLimit().toMillis() + " ms; it was stopped");
+            };
+        } catch (IOException e) {
+            throw new SessionSourceException(
+                    Kind.UNAVAILABLE,
+                    "expected to start " + name + " and to read what it prints: " + ProgramErrors.message(e),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new SessionSourceException(
-                    SessionSourceException.Kind.FAILED, "interrupted while waiting for " + name, e);
+            throw new SessionSourceException(Kind.FAILED, "interrupted while waiting for " + name, e);
         }
-    }
-
-    private boolean isTooLarge(List<OutputFile> printed) throws IOException {
-        for (OutputFile file : printed) {
-            if (file.size() > maximumOutputBytes) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -1,4 +1,4 @@
-package io.usher.node.notice;
+package io.usher.node.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
