@@ -74,7 +74,7 @@ public final class AccessChanges {
                         .map(grant -> new AccessChange(
                                 kind, commonName(grant), grant.role().name()));
             case ROLE_OF_GROUP, RULE_OF_GROUP ->
-                new GroupChanges(view, site).find().filter(change -> change.kind() == kind);
+                new LostGroupMatches(view, site).find().filter(change -> change.kind() == kind);
             case AUDITOR -> auditors().map(identity -> new AccessChange(kind, identity, ""));
         };
     }

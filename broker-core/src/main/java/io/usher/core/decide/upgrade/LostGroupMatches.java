@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the groups of recent sign-ins that matched a role or rule only because an unknown domain was dropped. */
-final class GroupChanges {
+final class LostGroupMatches {
     private final BrokerView view;
     private final Site site;
     private final NameForm names;
@@ -33,7 +33,7 @@ final class GroupChanges {
     /** A criterion that counts for the members of its groups. */
     private record Grant(String rule, List<String> groups) {}
 
-    GroupChanges(BrokerView view, Site site) {
+    LostGroupMatches(BrokerView view, Site site) {
         this.view = view;
         this.site = site;
         this.names = view.names();
@@ -66,8 +66,10 @@ final class GroupChanges {
 
     private Stream<AccessChange> roles(KnownGroups known, String group) {
         String dropped = names.user(group);
-        Set<Role> before =
-                dropped.equals(names.group(group)) ? Set.of() : view.roles().rolesOf(List.of("group:" + dropped));
+        if (dropped.equals(names.group(group))) {
+            return Stream.empty();
+        }
+        Set<Role> before = view.roles().rolesOf(List.of("group:" + dropped));
         if (before.isEmpty()) {
             return Stream.empty();
         }
