@@ -62,7 +62,7 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
             CommandEvents events = new CommandEvents(outcome, ofEntry);
             new IdentityEvents(before, context, outcome, events).derive(command);
             new UsageEvents(before, command, outcome, events).derive();
-            // Last, so that the other events keep the positions that brokers of earlier releases give them.
+            // Last, so that the other events keep the positions that they have in stored records.
             new LogonFailureEvents(before, outcome, events).derive(command);
         } catch (RuntimeException e) {
             // The same defect would stop every broker at this entry, at every start.

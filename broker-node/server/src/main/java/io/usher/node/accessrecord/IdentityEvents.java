@@ -102,7 +102,7 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
         }
     }
 
-    /** Brokers of earlier releases record a sign-in at its first factor, and all brokers must have the same events. */
+    /** Below level 5 a sign-in was recorded at its first factor, and a replay must give the same events. */
     private boolean isWaiting(SignIn signIn) {
         return before.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION) && !before.isAuthenticated(signIn);
     }

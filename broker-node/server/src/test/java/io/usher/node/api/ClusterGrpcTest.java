@@ -215,7 +215,7 @@ class ClusterGrpcTest {
         assertThat(first.getSubjectsList()).containsExactly("gateways/g1", "gateways/g2");
         assertThat(first.getRemedy()).isEqualTo("start it");
         assertThat(status.getWarningsList())
-                .as("for programs of earlier releases")
+                .as("for programs that read only texts")
                 .contains("g1, g2: no directory; start it");
     }
 

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.core.command.AddHost;
 import io.usher.core.command.CreatePool;
-import io.usher.core.command.FoundSite;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.SiteId;
-import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
@@ -91,17 +87,6 @@ class ShadowGrpcTest extends SignedInSite {
         publish("windows", Resource.newBuilder().addPools("pools/windows"));
 
         assertThatThrownBy(() -> shadow("vera", "windows")).hasMessageContaining("its host is agentless");
-        assertThat(agents.questions).isEmpty();
-    }
-
-    @Test
-    void aSiteThatCannotRecordTheAnswerAsksNobody() {
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
-        broker.apply(new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
-        addHost("office-1", "office");
-        publish("office", Resource.newBuilder().addPools("pools/office"));
-
-        assertThatThrownBy(() -> shadow("vera", "office")).hasMessageContaining("below feature level 4");
         assertThat(agents.questions).isEmpty();
     }
 

@@ -3,12 +3,10 @@ package io.usher.node.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.PromoteBroker;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.LeadCause;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +36,6 @@ class LeadRecorderTest {
 
     @Test
     void withdrawsAPromotionThatCameToNothing() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         promote();
         elapse(LeadRecorder.HAND_OVER.minusMillis(1));
         assertThat(promotion()).as("it may still take over").isPresent();
@@ -52,7 +49,6 @@ class LeadRecorderTest {
 
     @Test
     void givesANewOrderItsTime() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         promote();
         elapse(LeadRecorder.HAND_OVER.minusMillis(1));
         promote();
@@ -60,15 +56,6 @@ class LeadRecorderTest {
         elapse(LeadRecorder.HAND_OVER.minusMillis(1));
 
         assertThat(promotion()).isPresent();
-    }
-
-    @Test
-    void writesNothingThatTheFirstReleaseWouldNotHeed() {
-        promote();
-
-        elapse(LeadRecorder.HAND_OVER);
-
-        assertThat(site.term.proposed()).containsExactly(lead);
     }
 
     private void promote() {

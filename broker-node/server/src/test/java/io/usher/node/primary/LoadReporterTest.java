@@ -4,11 +4,9 @@ import static io.usher.node.primary.SiteFixture.ping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.HostLoad;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.session.Session;
@@ -63,14 +61,12 @@ class LoadReporterTest {
     }
 
     @Test
-    void reportsALoginAtOnceIfTheFeatureLevelAllows() {
+    void reportsALoginAtOnce() {
         Host host = site.register("h1");
         HostPing ping = new HostPing(host.id(), host.incarnation(), 0, 0, 0, 0, List.of(), false, 1, false);
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
-        report(ping);
+        report(new HostPing(host.id(), host.incarnation(), 0, 0, 0, 0, List.of(), false, 0, false));
         assertThat(loads(0)).extracting(HostLoad::logins).containsExactly(0);
 
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_POWER));
         report(ping);
         assertThat(site.host("h1").status().load().logins()).isOne();
     }
@@ -174,7 +170,6 @@ class LoadReporterTest {
 
     @Test
     void tellsByHowMuchSessionsThatHaveJustBegunAreShortOfWhatTheyWillTake() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         Host host = site.register("h1");
         runIdle(host, 6);
         assertThat(starting()).hasValue(0);

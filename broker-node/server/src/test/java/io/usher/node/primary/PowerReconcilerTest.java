@@ -7,10 +7,8 @@ import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.PermitPowerCall;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.UpdateHost;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
@@ -33,7 +31,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The real core with drivers that obey, hang, fail or lie. Time passes only when a test says so. */
@@ -53,11 +50,6 @@ class PowerReconcilerTest {
             "pcs",
             new Driver(wakeOnLan, Optional.empty(), TIMEOUT, 2));
     private final PowerReconciler power = new PowerReconciler(site.term, site.broker, site.clock(), drivers, SEEDS);
-
-    @BeforeEach
-    void allowPower() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
-    }
 
     @AfterEach
     void endCalls() {

@@ -8,13 +8,11 @@ import io.usher.core.command.CreateBinding;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.ExpireQueue;
 import io.usher.core.command.KeepWaiting;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.command.UpdatePool;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.BindingOwner;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostPolicy;
@@ -81,7 +79,6 @@ class QueueKeeperTest {
     /** One seat for both: the second thing that she waits for runs in her session, too. */
     @Test
     void letsInWhoseOwnSessionIsThereAlthoughNothingIsFree() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         site.broker.apply(new CreateResource(
                 new ResourceId("mail"),
                 ResourceKind.DESKTOP,
@@ -111,7 +108,6 @@ class QueueKeeperTest {
     /** To everybody else that host is taken. */
     @Test
     void letsInWhomAHostWasGivenAlthoughNothingIsFree() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         site.broker.apply(new UpdatePool(new PoolId("office"), Optional.empty(), "", dedicated()));
         wait("berta", 60);
         site.register("h2");

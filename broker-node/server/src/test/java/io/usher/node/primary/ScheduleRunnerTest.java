@@ -8,13 +8,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreateSchedule;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.UpdateSchedule;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.schedule.Schedule;
@@ -84,7 +82,6 @@ class ScheduleRunnerTest {
 
     @Test
     void proposesNothingWhileABatchIsAwaited() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.ROLLING_SCHEDULES));
         LogTime start = now().plus(Duration.ofMinutes(10));
         List<ScheduleStep> reboot = List.of(new ScheduleStep(Duration.ZERO, ScheduleAction.REBOOT));
         site.broker.apply(new CreateSchedule(
@@ -192,7 +189,6 @@ class ScheduleRunnerTest {
 
     @Test
     void beginsAtOnceWhoseStartHasJustPassed() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         LogTime start = now().plus(Duration.ofMinutes(-2));
         plan(Optional.of(start), "");
 
@@ -204,7 +200,6 @@ class ScheduleRunnerTest {
 
     @Test
     void neverBeginsWhoseStartHasLongPassed() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         plan(Optional.of(now().plus(ScheduleRunner.LATEST.plusMillis(1).negated())), "");
 
         runner.tick();
@@ -214,7 +209,6 @@ class ScheduleRunnerTest {
 
     @Test
     void stillBeginsWhoseStepsWereChangedBetweenItsStartAndTheFirstOfThem() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         LogTime start = now().plus(Duration.ofMinutes(10));
         plan(Optional.of(start), "", ENABLE);
 
@@ -231,7 +225,6 @@ class ScheduleRunnerTest {
     /** The new step was due before there was one. */
     @Test
     void warnsAtOnceWhenThatIsAddedJustBeforeTheStart() {
-        site.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         LogTime start = now().plus(Duration.ofHours(2));
         plan(Optional.of(start), "", DRAIN);
 

@@ -5,6 +5,7 @@ import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateResource;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.RegisterHost;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.Host;
@@ -41,7 +42,7 @@ final class SiteFixture {
     private final AtomicLong nanos = new AtomicLong(-Duration.ofHours(1).toNanos());
 
     SiteFixture() {
-        broker.apply(new FoundSite(new SiteId("test"), "", SETTINGS));
+        broker.apply(new FoundSite(new SiteId("test"), "", SETTINGS, FeatureLevel.highest()));
         broker.apply(new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
         broker.apply(new CreateResource(
                 new ResourceId("desk"),

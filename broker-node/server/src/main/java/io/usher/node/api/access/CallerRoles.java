@@ -25,7 +25,7 @@ public final class CallerRoles {
     /** A sign-in is a person's, who never acts as a machine of the site or for other users. */
     private static final Set<Role> OF_PEOPLE = Set.copyOf(RoleTable.OF_PEOPLE);
 
-    /** Only roles that a log of any feature level can hold. An administrator may do what a reporter may. */
+    /** The role reporter is not needed: an administrator may do what a reporter may. */
     private static final Set<Role> OF_LOCAL_PEOPLE = Set.of(Role.ADMIN, Role.OPERATOR, Role.AUDITOR, Role.CLIENT);
 
     final Supplier<RoleTable> table;

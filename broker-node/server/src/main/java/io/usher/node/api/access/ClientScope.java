@@ -27,11 +27,7 @@ public final class ClientScope {
     public static AssignSessionRequest of(AssignSessionRequest request, NameForm names) {
         Caller caller = Caller.current();
         if (caller.asksForAnybody()) {
-            // A site that compares names exactly is below feature level 3: it has no groups, and its log has no field
-            // for them.
-            return names.toTheLetter() && request.getUseKnownGroups()
-                    ? request.toBuilder().clearUseKnownGroups().build()
-                    : request;
+            return request;
         }
         check(caller, request.getUser(), request.getGroupsList(), AccessTable.FOR_ANYBODY, names);
         return request.toBuilder()

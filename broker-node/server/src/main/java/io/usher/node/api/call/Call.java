@@ -4,7 +4,6 @@ import io.usher.core.command.Command;
 import io.usher.core.command.Refusal;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Origin;
 import io.usher.core.state.BrokerView;
@@ -24,7 +23,6 @@ import io.usher.proto.v1.ReadConsistency;
 import io.usher.proto.v1.ResponseHeader;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -115,18 +113,6 @@ public final class Call {
 
     public <T> CompletionStage<ReadResult<T>> read(Freshness freshness, Function<BrokerView, T> query) {
         return broker.read(freshness, deadline, query);
-    }
-
-    /**
-     * Returns whether the site has a feature level. Levels only rise, so only a negative answer needs the primary: this
-     * broker may not have applied its log yet.
-     */
-    public CompletionStage<Boolean> hasFeatureLevel(FeatureLevel level) {
-        Function<BrokerView, Boolean> query = view -> view.featureLevel().covers(level);
-        return read(Freshness.STALE, query)
-                .thenCompose(local ->
-                        local.value() ? CompletableFuture.completedFuture(local) : read(Freshness.LINEARIZABLE, query))
-                .thenApply(ReadResult::value);
     }
 
     /** For a fast query: it is answered by the thread that serves the connection. */

@@ -8,7 +8,6 @@ import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.model.AddressRange;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
@@ -44,8 +43,7 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
     private final SharedCertificates certificates;
     private final Function<String, CompletionStage<Boolean>> isInUse;
 
-    private record Current(
-            String siteId, FeatureLevel level, SharedAddressStatus status, Optional<SharedCertificate> certificate) {}
+    private record Current(String siteId, SharedAddressStatus status, Optional<SharedCertificate> certificate) {}
 
     /** @param isInUse probes the network for a machine with an address */
     public SharedAddressGrpc(
@@ -165,7 +163,6 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
                 Freshness.LINEARIZABLE,
                 view -> new Current(
                         view.site().map(site -> site.id().value()).orElse(""),
-                        view.featureLevel(),
                         SharedAddressStatus.of(view),
                         SharedCertificates.wanted(view, now)));
     }
