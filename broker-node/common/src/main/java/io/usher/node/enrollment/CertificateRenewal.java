@@ -16,6 +16,7 @@ import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Renewal;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.KnownBrokersFile;
 import io.usher.node.wire.SiteHeader;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -89,7 +89,7 @@ public final class CertificateRenewal {
     /** Keeps the certificate valid, and follows the rotations of the site's CA, for as long as the process lives. */
     public void repeat(RotationFollower.Site connected) {
         new RotationFollower(directory, connected).repeat();
-        repeatAfter(Duration.ZERO, thread("certificate-renewal"));
+        repeatAfter(Duration.ZERO, DaemonThreads.timer("certificate-renewal"));
     }
 
     private void repeatAfter(Duration pause, ScheduledExecutorService thread) {
@@ -98,15 +98,8 @@ public final class CertificateRenewal {
 
     /** Runs a task every hour for as long as the process lives. */
     public static void hourly(String threadName, Runnable task) {
-        var unused = thread(threadName).scheduleWithFixedDelay(task, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    private static ScheduledExecutorService thread(String name) {
-        return Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread renewing = new Thread(work, name);
-            renewing.setDaemon(true);
-            return renewing;
-        });
+        var unused =
+                DaemonThreads.timer(threadName).scheduleWithFixedDelay(task, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**

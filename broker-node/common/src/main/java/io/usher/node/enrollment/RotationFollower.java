@@ -10,6 +10,7 @@ import io.usher.node.pki.AuthorityBundle;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Succession;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.proto.v1.CertificateAuthorityServiceGrpc;
@@ -23,7 +24,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -74,11 +74,7 @@ public final class RotationFollower {
 
     /** Follows for as long as the process lives. */
     void repeat() {
-        repeatAfter(PAUSE_WHILE_ROTATING, Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread following = new Thread(work, "ca-rotation");
-            following.setDaemon(true);
-            return following;
-        }));
+        repeatAfter(PAUSE_WHILE_ROTATING, DaemonThreads.timer("ca-rotation"));
     }
 
     private void repeatAfter(Duration pause, ScheduledExecutorService thread) {

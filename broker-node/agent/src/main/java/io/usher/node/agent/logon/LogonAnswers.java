@@ -379,10 +379,4 @@ public final class LogonAnswers {
     private static Answer.Builder failure(Outcome outcome, String why) {
         return Answer.newBuilder().setOutcome(outcome).setFailure(why);
     }
-
-    static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
-    }
 }

@@ -1,12 +1,12 @@
 package io.usher.node.gateway.process;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.usher.client.CallFailedException;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.node.condition.Condition;
 import io.usher.node.gateway.site.SignInChecks;
+import io.usher.node.process.DaemonThreads;
 import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.GatewaySectionStatus;
 import io.usher.proto.v1.GatewayServiceGrpc;
@@ -14,7 +14,6 @@ import io.usher.proto.v1.RegisterGatewayRequest;
 import io.usher.proto.v1.VirtualIpStatus.State;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,10 +34,7 @@ final class GatewayReports implements AutoCloseable {
     private final SiteClient client;
     private final GatewayDescription description;
     private final SignInChecks checks;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new ThreadFactoryBuilder()
-            .setNameFormat("gateway-reports")
-            .setDaemon(true)
-            .build());
+    private final ScheduledExecutorService timer = DaemonThreads.timer("gateway-reports");
     private final Future<?> repeated;
     private volatile boolean isFailing;
     private State reportedState = State.STATE_NONE;
