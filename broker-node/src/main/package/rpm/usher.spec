@@ -39,7 +39,7 @@ if [ "$1" -gt 1 ] && [ -d /run/systemd/system ]; then
   systemctl stop usher-broker.service usher-agent.service usher-gateway.service
 fi
 # Java tells the jars of an archive by size and time alone, and releases may have both in common.
-# An earlier release generated lib/commands, and its own scripts leave that behind in an upgrade.
+# Packages before 1.0.0 generated lib/commands, and their scripts leave that behind in an upgrade.
 rm -rf /usr/lib/usher/lib/usher.jsa /usr/lib/usher/lib/commands
 
 %post

@@ -44,6 +44,7 @@ class TableValuesTest {
                                         .toEpochMilli()))
                                 .setLogonControl(LogonControl.LOGON_CONTROL_DRAIN)
                                 .setEffectiveMaxSessions(250)
+                                .setSeatCount(250)
                                 .setSessionCount(7)
                                 .setEndpoint("10.0.0.1:3389")
                                 .setLoad(Load.newBuilder()

@@ -98,6 +98,9 @@ final class ConsoleContract {
         key.declared().getAllFields().forEach((part, value) -> parts.put(part.getJsonName(), value));
         parts.keySet().removeAll(List.of("key", "column", "valueName", "onForNewSites", "siteSpecific"));
         parts.put("option", key.option());
+        if (!key.name().equals(key.option())) {
+            parts.put("key", key.name());
+        }
         if (key.field().getJavaType() == FieldDescriptor.JavaType.ENUM) {
             parts.put(
                     "constants",

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerGateways implements SessionReachability, AutoCloseable {
 
-    /** The routing token of a probe. Gateways of every release answer it by closing the connection. */
+    /** The routing token of a probe. Gateways answer it by closing the connection. */
     static final String PROBE_TOKEN = "usher-probe";
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerGateways.class);

@@ -47,7 +47,7 @@ final class SharedAddressFollower implements AutoCloseable {
                     TIMEOUT));
             isFailing = false;
         } catch (CallFailedException e) {
-            // Logged once, since brokers of earlier releases refuse every call.
+            // Logged once, since every call fails while the brokers are away.
             if (!isFailing) {
                 LOG.info("cannot ask the site for its shared address: {}", e.getMessage());
             }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "setup",
         description = {
             "Set up the session helper, which opens published applications, on a host that lacks it.",
-            "Run it as root on a host that joined with an older version or was configured by hand. It also adds the PDF"
+            "Run it as root on a host that was configured by hand, or whose setup is incomplete. It also adds the PDF"
                     + " printer and the PAM rule for one-time passwords, and keeps xrdp from admitting root and from"
                     + " connecting to other machines. Open sessions stay; new ones get the helper."
         },

@@ -4,9 +4,9 @@ import { declared } from "./declared.js";
 import { offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, renew } from "./dom.js";
 import { valuesOf } from "./controls.js";
-import { update } from "./form.js";
 import { IMAGE_TYPES, pngDataUrl } from "./image.js";
 import { option } from "./shell.js";
+import { updateSiteObject } from "./site-object.js";
 
 /** @typedef {{ title: string, logo: string, color: string, signInNotice: string, helpDesk: string }} Branding */
 /** @typedef {Branding & { file: File | "" }} Values logo is "current", "file" or empty */
@@ -36,7 +36,7 @@ export function editBranding(branding) {
       helpDesk: { hint: "A phone number, an email address or a URL." }
     })
   ];
-  const change = update("branding", { ...branding, name: "branding" }, ["branding", "update"], settings);
+  const change = updateSiteObject("branding", { ...branding, name: "branding" }, settings);
   return {
     ...change, title: "Edit branding", method: "SiteService/UpdateBranding",
     attach: (/** @type {HTMLFormElement} */ form) => attachPreview(form, branding, () => valuesOf(form, change.fields))

@@ -22,12 +22,9 @@ const VIEWS = [
   [/^(broker-|disk-|heap-|no-fault|membership|slow-elections|state-diverged|clock)/, "brokers"]
 ];
 
-/**
- * Undefined if there are none, as from a broker of an earlier release.
- * @param {{ conditions?: Condition[] }} status
- */
+/** @param {{ conditions?: Condition[] }} status */
 export function conditionTroubles({ conditions = [] }) {
-  return conditions.length === 0 ? undefined : conditions
+  return conditions
     .filter(({ type }) => !SHOWN_ELSEWHERE.includes(type))
     .map(({ type, severity, message, startTime }) => {
       const { text, view: named = VIEWS.find(([pattern]) => pattern.test(type))?.[1] } = inConsole(message);

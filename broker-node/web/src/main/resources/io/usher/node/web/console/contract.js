@@ -562,7 +562,7 @@ export const SETTINGS = {
     comment: "How long a disconnected session of any kind is kept, in whole seconds.",
   },
   "Host.labels": {
-    option: "label", clearOption: "no-labels", label: "Labels", max: "16",
+    option: "label", clearOption: "no-labels", label: "Labels", max: "16", key: "labels",
     comment: "Labels that resources can require or prefer, with different keys.",
   },
   "Host.agentlessAddress": {
@@ -660,10 +660,11 @@ export const SETTINGS = {
   },
   "Pool.scheduledMinimums": {
     option: "scheduled-minimum", clearOption: "no-scheduled-minimums", label: "Scheduled minimums", max: "32",
+    key: "scheduled-minimums",
     comment: "Number of hosts that auto-power keeps running at certain times. The highest applies where they overlap.",
   },
   "Pool.holidays": {
-    option: "holiday", clearOption: "no-holidays", label: "Holidays", max: "128",
+    option: "holiday", clearOption: "no-holidays", label: "Holidays", max: "128", key: "holidays",
     comment: "Days without scheduled minimums, such as 2027-05-06, a yearly date such as 12-25, or an inclusive range of either, such as 12-24..01-01.",
   },
   "Pool.timeZone": {
@@ -711,10 +712,11 @@ export const SETTINGS = {
   },
   "Resource.requiredLabels": {
     option: "require-label", clearOption: "no-required-labels", label: "Required labels", max: "8",
-    comment: "Labels that a host must have to serve it, all of them, with different keys.",
+    key: "require-labels", comment: "Labels that a host must have to serve it, all of them, with different keys.",
   },
   "Resource.preferredLabels": {
     option: "prefer-label", clearOption: "no-preferred-labels", label: "Preferred labels", max: "8",
+    key: "prefer-labels",
     comment: "Labels that a host should have, in order of preference. The first one that a host with a free seat has narrows the choice.",
   },
   "Resource.preferClientZone": {
@@ -722,7 +724,7 @@ export const SETTINGS = {
     comment: "Whether hosts in the client's zone, as the site's client zones define it, come before all other preferences.",
   },
   "Resource.blockedTransfers": {
-    option: "block-transfer", clearOption: "no-block-transfers", label: "Block",
+    option: "block-transfer", clearOption: "no-block-transfers", label: "Block", key: "block-transfers",
     constants: ["TRANSFER_UNSPECIFIED","TRANSFER_CLIPBOARD_TO_HOST","TRANSFER_CLIPBOARD_FROM_HOST","TRANSFER_FILES_TO_HOST","TRANSFER_FILES_FROM_HOST"],
     comment: "What must not pass between a user's device and the session. The portal enforces it, so a resource that blocks anything opens only in a browser tab.",
   },
@@ -838,7 +840,7 @@ export const SETTINGS = {
     comment: "How long a disconnected session of any kind is kept, in whole seconds. Applies unless the host or its pool sets it. No limit by default.",
   },
   "Site.clientZones": {
-    option: "client-zone", clearOption: "no-client-zones", label: "Client zones", max: "256",
+    option: "client-zone", clearOption: "no-client-zones", label: "Client zones", max: "256", key: "client-zones",
     comment: "Zones of clients by their addresses. The first matching network is used.",
   },
   "Site.userDomains": {
@@ -847,7 +849,7 @@ export const SETTINGS = {
     comment: "Whether vera, CORP\\vera and vera@corp.example are one user. Keep domains if people in different domains share a name.",
   },
   "Site.domainAliases": {
-    option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64",
+    option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64", key: "domain-aliases",
     comment: "Other names of domains, each alias once. Only if domains are kept.",
   },
 };

@@ -14,8 +14,7 @@ export function troubles(status, pools) {
   const found = [
     ...status.hasQuorum ? [] : [leaderless(status)],
     ...ofBrokers(status),
-    ...conditionTroubles(status)
-      ?? [...status.warnings.map((text) => ({ level: "warning", text })), ...warnings(status.brokers)],
+    ...conditionTroubles(status),
     ...pools.flatMap(ofPool)
   ];
   return found.sort((one, other) => rank(one.level) - rank(other.level));
@@ -59,17 +58,6 @@ function ofBrokers(status) {
     }
   }
   return found;
-}
-
-// The warnings of the brokers, each once, since all brokers report the same about their site.
-function warnings(brokers) {
-  const tellers = new Map();
-  for (const broker of brokers) {
-    for (const text of broker.warnings) {
-      tellers.set(text, [...tellers.get(text) ?? [], broker.broker]);
-    }
-  }
-  return [...tellers].map(([text, names]) => ({ level: "warning", text: `${names.join(", ")}: ${text}` }));
 }
 
 function ofPool(pool) {

@@ -1,10 +1,10 @@
 // Changes of the site's general and security settings, and of its address. See dialog.js and form.js.
 import { declared, others } from "./declared.js";
 import { Objection } from "./dialog.js";
-import { update } from "./form.js";
 import { TEXT } from "./kinds.js";
 import { timeoutConsequences } from "./pool-form.js";
 import { option } from "./shell.js";
+import { updateSiteObject } from "./site-object.js";
 
 /** @typedef {import("./controls.js").Values} Values */
 
@@ -59,7 +59,7 @@ export function editSite(site) {
   return {
     title: "Edit general settings", method: "SiteService/UpdateSite",
     about: "Pools and hosts can have their own seats and timeouts.",
-    ...update("site", site, ["site", "update"], [...GENERAL, ...others("Site", GENERAL)]),
+    ...updateSiteObject("site", site, [...GENERAL, ...others("Site", GENERAL)]),
     verdict: (/** @type {Values} */ answer) => timeoutConsequences(site, answer.site, {})
   };
 }
@@ -69,7 +69,7 @@ export function editSecondFactor(before) {
   return {
     title: "Edit second-factor settings", method: "SiteService/UpdateSecuritySettings",
     about: "After the password, users enter a code from an authenticator app or use a passkey.",
-    ...update("securitySettings", before, ["security", "update"], SECOND_FACTOR),
+    ...updateSiteObject("security", before, SECOND_FACTOR),
     warnings: (/** @type {Values} */ after) => [
       when(after) && !when(before) && "Users who are signed in without a second factor, which may include you, must "
         + "sign in again, and their tabs disconnect. A link from 'usher console' keeps working.",
@@ -84,7 +84,7 @@ export function editSecurity(before) {
   const hostAccountsCount = (/** @type {Values} */ { strict, hostAccountRoles }) => !strict || hostAccountRoles;
   return {
     title: "Edit security settings", method: "SiteService/UpdateSecuritySettings",
-    ...update("securitySettings", before, ["security", "update"],
+    ...updateSiteObject("security", before,
       [...SECURITY, ...others("SecuritySettings", [...SECURITY, ...SECOND_FACTOR])]),
     warnings: (/** @type {Values} */ after) => [
       hostAccountsCount(before) && !hostAccountsCount(after) && "Users who sign in with a host account lose their "
@@ -117,7 +117,7 @@ export function setAddress({ virtualIp, loadBalancer }) {
       return { sharedAddress: { [kind]: address } };
     },
     command: (/** @type {Values} */ { kind, address }) =>
-      ["site", "set-address", option(kind === "virtualIp" ? "virtual-ip" : "load-balancer", address)],
+      ["site", "config", "set", `address.${kind === "virtualIp" ? "virtual-ip" : "load-balancer"}=${address}`],
     warnings: () => [virtualIp && `Connections to ${virtualIp} will be dropped, which may include this page's.`]
   };
 }
@@ -127,6 +127,6 @@ export function removeAddress() {
     title: "Remove the shared address", verb: "Remove", method: "SharedAddressService/RemoveSharedAddress",
     about: "Connections to a virtual IP are dropped. Users then need the address of a single gateway.", isGrave: true,
     request: () => ({}),
-    command: () => ["site", "remove-address", "--yes"]
+    command: () => ["site", "config", "unset", "address", "--yes"]
   };
 }
