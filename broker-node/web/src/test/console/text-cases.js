@@ -20,8 +20,10 @@ const shown = (type, message) => {
   const [{ text, view }] = conditionTroubles({ conditions: [{ type, message }] });
   return [text, view];
 };
-assert.deepEqual(shown("security-settings", "x; run 'usher site upgrade' and 'usher security update --strict'"),
-  ["x; run 'usher site upgrade' and set “Strict mode” under Settings", "settings"]);
+assert.deepEqual(shown("security-settings", "x; run 'usher site config set security.enroll-until=DATE'"),
+  ["x; set “Self-enrollment ends on” under Settings", "settings"]);
+assert.deepEqual(shown("access-changed", "x; run 'usher site config unset upgrade.review'"),
+  ["x; run 'usher site config unset upgrade.review'", undefined]);
 assert.deepEqual(shown("redundancy", "x; set one with 'usher site set-address'"),
   ["x; set one under Settings", "settings"]);
 assert.deepEqual(shown("backups-not-scheduled", "x; run 'usher backup schedule'"), ["x; go to Backups", "backups"]);

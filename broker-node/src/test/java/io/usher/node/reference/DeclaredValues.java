@@ -37,7 +37,6 @@ final class DeclaredValues {
                 declared.getZero().isEmpty() ? "" : "0 for " + declared.getZero() + ".",
                 key.isInherited() ? unset + " for " + SettingHelp.parent(key) + "." : "",
                 List.of("never", "always").contains(declared.getUnset()) ? "Not set for no limit." : "",
-                declared.getDefault().isEmpty() ? "" : unset + " for the default, " + declared.getDefault() + ".",
-                SettingHelp.notes(key));
+                declared.getDefault().isEmpty() ? "" : unset + " for the default, " + declared.getDefault() + ".");
     }
 }

@@ -22,6 +22,9 @@ final class SiteConfigurationPage {
             [One address for the site](../availability.md).
             [Configure the site](../site-configuration.md) shows the command's use.""");
         for (ConfigSection section : SiteSections.CATALOG.sections()) {
+            if (section.isHidden()) {
+                continue;
+            }
             String readers = section.readers().stream()
                     .sorted()
                     .map(reader -> reader.name().toLowerCase(Locale.ROOT))

@@ -37,6 +37,11 @@ public interface ConfigSection {
      */
     default void check(ConfigValues values, ConfigProblems problems) {}
 
+    /** Whether lists, forms, exports and the reference leave it out. */
+    default boolean isHidden() {
+        return false;
+    }
+
     /** Whether its test can look up a user. */
     default boolean testsUser() {
         return false;

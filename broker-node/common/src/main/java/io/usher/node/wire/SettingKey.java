@@ -20,6 +20,11 @@ public record SettingKey(FieldDescriptor field) {
 
     /** Returns the settings of a message, in the order of its fields. */
     public static List<SettingKey> of(Descriptor type) {
+        return accepted(type).stream().filter(key -> !key.isAlwaysOn()).toList();
+    }
+
+    /** The same with those that are {@linkplain #isAlwaysOn always on}. */
+    public static List<SettingKey> accepted(Descriptor type) {
         return type.getFields().stream()
                 .filter(field -> !NO_SETTINGS.contains(field.getName()))
                 .map(SettingKey::new)
@@ -70,6 +75,11 @@ public record SettingKey(FieldDescriptor field) {
     /** Whether its value names another object. */
     public boolean isReference() {
         return !declared().getCollection().isEmpty();
+    }
+
+    /** Whether it is a protection that can no longer be turned off. Files and commands may still name it. */
+    public boolean isAlwaysOn() {
+        return declared().getAlwaysOn();
     }
 
     public boolean isOutputOnly() {

@@ -96,7 +96,7 @@ final class ConsoleContract {
     private static List<String> declaration(SettingKey key) {
         Map<String, Object> parts = new LinkedHashMap<>();
         key.declared().getAllFields().forEach((part, value) -> parts.put(part.getJsonName(), value));
-        parts.keySet().removeAll(List.of("key", "column", "valueName", "onForNewSites", "siteSpecific"));
+        parts.keySet().removeAll(List.of("key", "column", "valueName", "siteSpecific"));
         parts.put("option", key.option());
         if (!key.name().equals(key.option())) {
             parts.put("key", key.name());

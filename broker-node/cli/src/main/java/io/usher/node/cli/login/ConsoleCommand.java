@@ -32,8 +32,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "console",
         description = {
             "Print a link that opens the console in a browser, with your identity and your roles.",
-            "Keep it as secret as a password. On a strict site it works once, within a minute; on others, until the"
-                    + " sign-in ends."
+            "Keep it as secret as a password. It works once, within a minute."
         },
         footer = {"  usher console", "  usher console --url https://desktops.example.org"})
 public final class ConsoleCommand extends ClientCommand {

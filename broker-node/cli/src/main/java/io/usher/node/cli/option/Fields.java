@@ -26,6 +26,10 @@ public final class Fields {
         paths.add(path);
     }
 
+    public boolean isEmpty() {
+        return paths.isEmpty();
+    }
+
     public boolean contains(String path) {
         return paths.contains(path);
     }

@@ -23,8 +23,7 @@ public final class SettingHelp {
                         key.comment(),
                         syntax(key),
                         values(key),
-                        declared.getDefault().isEmpty() ? "" : "Default: " + declared.getDefault() + ".",
-                        notes(key))
+                        declared.getDefault().isEmpty() ? "" : "Default: " + declared.getDefault() + ".")
                 .filter(sentence -> !sentence.isEmpty())
                 .collect(Collectors.joining(" "));
     }
@@ -82,11 +81,6 @@ public final class SettingHelp {
     /** Names the value that applies to an inherited setting. */
     public static String parent(SettingKey key) {
         return key.field().getContainingType().equals(Host.getDescriptor()) ? "the pool's value" : "the site's value";
-    }
-
-    /** Returns the sentence about new sites; empty if there is none. */
-    public static String notes(SettingKey key) {
-        return key.declared().getOnForNewSites() ? "On for new sites." : "";
     }
 
     /** Returns what the help calls a value, or an item of a list. */

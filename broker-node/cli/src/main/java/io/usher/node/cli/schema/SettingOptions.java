@@ -31,7 +31,7 @@ public final class SettingOptions {
 
     /** Derives the options of the named fields, or of all if none is named. */
     public SettingOptions(Descriptor type, String... only) {
-        this.keys = SettingKey.of(type).stream()
+        this.keys = SettingKey.accepted(type).stream()
                 .filter(key -> !key.declared().getCustom())
                 .filter(key ->
                         only.length == 0 || List.of(only).contains(key.field().getName()))
@@ -59,8 +59,11 @@ public final class SettingOptions {
     private OptionSpec.Builder option(SettingKey key) {
         OptionSpec.Builder option = OptionSpec.builder("--" + key.option());
         String help = SettingHelp.of(key).replace("%", "%%");
-        if (key.declared().getNegatable()) {
-            return option.type(Boolean.class).negatable(true).description(help);
+        if (key.declared().getNegatable() || key.isAlwaysOn()) {
+            return option.type(Boolean.class)
+                    .negatable(true)
+                    .hidden(key.isAlwaysOn())
+                    .description(help);
         }
         option.paramLabel(SettingHelp.valueName(key)).description(help);
         if (key.field().getJavaType() == FieldDescriptor.JavaType.BOOLEAN
@@ -120,6 +123,9 @@ public final class SettingOptions {
     public Fields fill(Message.Builder object) {
         Fields fields = new Fields();
         for (SettingKey key : keys) {
+            if (isIgnored(key)) {
+                continue;
+            }
             fields.set(key.field().getName(), given(key), value -> {
                 object.clearField(key.field());
                 if (!(value instanceof Optional<?>)) {
@@ -128,6 +134,15 @@ public final class SettingOptions {
             });
         }
         return fields;
+    }
+
+    /** Returns the keys that options would turn off, although they are always on. */
+    public List<String> ignored() {
+        return keys.stream().filter(this::isIgnored).map(SettingKey::name).toList();
+    }
+
+    private boolean isIgnored(SettingKey key) {
+        return key.isAlwaysOn() && given(key).equals(Optional.of(false));
     }
 
     private Optional<Object> given(SettingKey key) {

@@ -43,8 +43,7 @@ public record SettingReader(Instant now, Consumer<String> doubts) {
     /** Reads the value of a key; empty for the default. */
     public Optional<Object> read(SettingKey key, RawValue raw) {
         if (raw instanceof RawValue.Scalar scalar && isDefault(key, scalar.text())) {
-            // A reset must not leave the site less protected than a new one.
-            return key.declared().getOnForNewSites() ? Optional.of(true) : Optional.empty();
+            return key.isAlwaysOn() ? Optional.of(true) : Optional.empty();
         }
         Object value = given(key, raw);
         if (isZeroForUnset(key, value) && key.isInherited()) {
@@ -82,7 +81,7 @@ public record SettingReader(Instant now, Consumer<String> doubts) {
 
     /** Whether a new site could have another value. */
     public static boolean isSet(Message object, SettingKey key) {
-        return key.declared().getOnForNewSites() || !effectiveValue(object, key).equals(defaultValue(key));
+        return key.isAlwaysOn() || !effectiveValue(object, key).equals(defaultValue(key));
     }
 
     private static boolean isDefault(SettingKey key, String text) {

@@ -5,6 +5,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
+import io.usher.node.cli.option.Fields;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Column;
@@ -13,6 +14,7 @@ import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.table.SettingColumns;
 import io.usher.node.cli.schema.SettingOptions;
 import io.usher.node.cli.verb.PartialUpdate;
+import io.usher.node.wire.AlwaysOn;
 import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.GetSecuritySettingsResponse;
 import io.usher.proto.v1.SecuritySettings;
@@ -36,16 +38,10 @@ public final class SecurityCommand extends CommandGroup {
     private static final TableLayout<SecuritySettings> TABLE = SETTINGS.layout(
             SecuritySettings::getName,
             List.of(
-                    SETTINGS.of("STRICT"),
                     SETTINGS.of("HOST-ACCOUNT-ROLES"),
-                    SETTINGS.wide("VERIFY-AGENTLESS"),
-                    SETTINGS.wide("CLOSE-TUNNELS"),
-                    SETTINGS.wide("PREVENT-LOCKOUTS"),
                     SETTINGS.of("SIGN-IN-LIFETIME"),
                     SETTINGS.of("IDLE-TIMEOUT"),
                     SETTINGS.of("RECORD-DAYS"),
-                    SETTINGS.wide("GROUPS-FOLLOW-DOMAINS"),
-                    SETTINGS.wide("RESTRICT-AUDITORS"),
                     SETTINGS.wide("PORTAL-URL"),
                     SETTINGS.of("SECOND-FACTOR"),
                     SETTINGS.wide("ENROLL-UNTIL"),
@@ -73,7 +69,6 @@ public final class SecurityCommand extends CommandGroup {
             name = "update",
             description = "Change security settings. Only the given options change.",
             footer = {
-                "  usher security update --strict",
                 "  usher security update --second-factor required --enroll-until 2027-03-01",
                 "  usher security update --sign-in-lifetime 10h --sign-in-idle-timeout 1h"
             })
@@ -87,8 +82,13 @@ public final class SecurityCommand extends CommandGroup {
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             SecuritySettings.Builder settings = SecuritySettings.newBuilder().setName("securitySettings");
-            UpdateSecuritySettingsResponse response = update.send(
-                    broker, SiteServiceGrpc.getUpdateSecuritySettingsMethod(), settings, options.fill(settings));
+            Fields fields = options.fill(settings);
+            options.ignored().forEach(key -> printNote("warning: " + AlwaysOn.notice(key)));
+            if (fields.isEmpty() && !options.ignored().isEmpty()) {
+                return ExitCode.DONE;
+            }
+            UpdateSecuritySettingsResponse response =
+                    update.send(broker, SiteServiceGrpc.getUpdateSecuritySettingsMethod(), settings, fields);
             printer.one(response, response.getSecuritySettings(), TABLE);
             printer.summary(ChangeVerb.UPDATE, "the security settings");
             return ExitCode.DONE;

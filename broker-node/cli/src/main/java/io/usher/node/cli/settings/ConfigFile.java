@@ -9,6 +9,8 @@ import io.usher.node.cli.siteconfig.ServedConfig;
 import io.usher.node.cli.siteconfig.ValueText;
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
+import io.usher.node.siteconfig.section.UpgradeSection;
+import io.usher.node.wire.AlwaysOn;
 import io.usher.proto.v1.SiteConfigSetting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,13 +25,15 @@ final class ConfigFile {
     private static final String FROM_FILE = "-file";
 
     private final ConfigErrors complaints;
+    private final ConfigErrors warnings;
     private final Map<String, Given> given = new LinkedHashMap<>();
     private boolean isPresent;
 
     /** @param source the settings file, next to which a relative path begins */
     private record Given(RawValue value, boolean isPath, String source) {}
 
-    ConfigFile(ConfigErrors complaints) {
+    ConfigFile(ConfigErrors complaints, ConfigErrors warnings) {
+        this.warnings = warnings;
         this.complaints = complaints;
     }
 
@@ -88,6 +92,11 @@ final class ConfigFile {
         Map<String, List<String>> values = new LinkedHashMap<>();
         given.forEach((key, one) -> {
             try {
+                if (key.equals(UpgradeSection.CONDITIONS.name())
+                        && text(one.value()).equalsIgnoreCase("false")) {
+                    warnings.add(one.value().place(), AlwaysOn.notice(key));
+                    return;
+                }
                 Optional<SiteConfigSetting> setting = site.find(key);
                 if (setting.isPresent()) {
                     value(setting.get(), one).ifPresent(value -> values.put(key, value));

@@ -76,6 +76,7 @@ final class ExportDiff implements DesiredSettings {
 
     private static List<String> differences(Message one, Message other) {
         return one.getDescriptorForType().getFields().stream()
+                .filter(field -> !new SettingKey(field).isAlwaysOn())
                 .filter(field -> !one.getField(field).equals(other.getField(field))
                         || (!field.isRepeated() && one.hasField(field) != other.hasField(field)))
                 .map(FieldDescriptor::getName)

@@ -11,6 +11,7 @@ import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
 import io.usher.node.config.option.ValueOrigin;
 import io.usher.node.config.option.YamlText;
+import io.usher.node.wire.AlwaysOn;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.NotificationRule.Measure;
 import io.usher.proto.v1.Role;
@@ -39,7 +40,7 @@ public final class SettingsFile {
     private final Instant now;
     private final ConfigErrors complaints = new ConfigErrors();
     private final ConfigErrors warnings = new ConfigErrors();
-    private final ConfigFile config = new ConfigFile(complaints);
+    private final ConfigFile config = new ConfigFile(complaints, warnings);
     private final Map<String, DesiredObject> wanted = new LinkedHashMap<>();
     private final Set<SettingsKind> kinds = EnumSet.noneOf(SettingsKind.class);
     private String currentFile = "";
@@ -166,7 +167,9 @@ public final class SettingsFile {
                     // The name of an image file is relative to the file that contains it.
                     .map(given -> SettingReader.withImage(
                             key, given, name -> Path.of(currentFile).resolveSibling(name)));
-            if (values.put(key, value) != null) {
+            if (key.isAlwaysOn() && value.equals(Optional.of(false))) {
+                warnings.add(raw.place(), AlwaysOn.notice(path));
+            } else if (values.put(key, value) != null) {
                 complaints.add(place + "is given twice; remove one");
             }
             if (SettingReader.image(key).isPresent()

@@ -68,7 +68,9 @@ public enum SettingsKind {
 
     /** The key of that name; an option that can be repeated also gives its name in the singular. */
     Optional<SettingKey> key(String name) {
-        return keys().stream().filter(key -> key.isCalled(name)).findFirst();
+        return SettingKey.accepted(empty.getDescriptorForType()).stream()
+                .filter(key -> this != ROLES && key.isCalled(name))
+                .findFirst();
     }
 
     SettingKey required(String name) {

@@ -60,10 +60,8 @@ final class SharedAddressCommands {
                 description = "VRRP router id of the virtual IP, 1 to 255. Default: derived from site and address.")
         private int routerId;
 
-        @Option(
-                names = "--unicast",
-                description =
-                        "Switch the present virtual IP from multicast to unicast VRRP. A new one has that anyway.")
+        /** The manual of 1.0.0 shows it. */
+        @Option(names = "--unicast", hidden = true)
         private boolean unicast;
 
         @Option(

@@ -12,6 +12,7 @@ import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.security.LockoutOption;
 import io.usher.node.siteconfig.section.PortalSection;
+import io.usher.node.wire.AlwaysOn;
 import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ReadConsistency;
@@ -55,7 +56,12 @@ abstract class ConfigChangeCommand extends ChangeCommand {
     private boolean isConfirmed;
 
     final ExitCode save(
-            BrokerClient broker, Printer printer, SiteValues values, List<SiteConfigValue> changes, String user) {
+            BrokerClient broker, Printer printer, SiteValues values, List<SiteConfigValue> given, String user) {
+        given.stream()
+                .filter(SiteValues::isIgnored)
+                .forEach(change -> printNote("warning: " + AlwaysOn.notice(change.getKey())));
+        List<SiteConfigValue> changes =
+                given.stream().filter(change -> !SiteValues.isIgnored(change)).toList();
         ServedConfig site = values.keys();
         List<SiteValues.Update> updates = values.updates(changes, now());
         UpdateSiteConfigRequest request = UpdateSiteConfigRequest.newBuilder()
@@ -161,7 +167,8 @@ abstract class ConfigChangeCommand extends ChangeCommand {
     private void print(
             Printer printer, ServedConfig site, UpdateSiteConfigResponse response, Map<String, List<String>> after) {
         List<String> keys = response.getChangedKeysList();
-        List<SiteConfigSetting> changed = site.settings().stream()
+        List<SiteConfigSetting> changed = site.config().getSectionsList().stream()
+                .flatMap(section -> section.getSettingsList().stream())
                 .filter(setting -> keys.contains(setting.getKey()))
                 .toList();
         printer.list(response, changed, layout(after));

@@ -25,15 +25,20 @@ public record ServedConfig(SiteConfig config) {
                         .getConfig());
     }
 
-    /** The keys of all sections. */
+    /** The keys of all sections that are shown. */
     public List<SiteConfigSetting> settings() {
         return config.getSectionsList().stream()
+                .filter(section -> !section.getHidden())
                 .flatMap(section -> section.getSettingsList().stream())
                 .toList();
     }
 
+    /** Also finds a hidden key. */
     public Optional<SiteConfigSetting> find(String key) {
-        return settings().stream().filter(one -> one.getKey().equals(key)).findFirst();
+        return config.getSectionsList().stream()
+                .flatMap(section -> section.getSettingsList().stream())
+                .filter(one -> one.getKey().equals(key))
+                .findFirst();
     }
 
     /** The key of that name, or else all keys of that section or with that prefix; throws if there are none. */
@@ -41,6 +46,7 @@ public record ServedConfig(SiteConfig config) {
         List<SiteConfigSetting> found = find(name)
                 .map(List::of)
                 .orElseGet(() -> config.getSectionsList().stream()
+                        .filter(section -> !section.getHidden())
                         .flatMap(section -> section.getSettingsList().stream()
                                 .filter(one -> section.getId().equals(name)
                                         || one.getKey().startsWith(name + ".")))

@@ -64,6 +64,11 @@ enum SiteObject {
         return SettingKey.of(empty.getDescriptorForType());
     }
 
+    /** Also those that are always on. */
+    List<SettingKey> acceptedKeys() {
+        return SettingKey.accepted(empty.getDescriptorForType());
+    }
+
     String nameOf(SettingKey key) {
         return id() + "." + key.name();
     }
@@ -107,6 +112,17 @@ enum SiteObject {
                 .build();
     }
 
+    /** Lets commands name the keys that are always on. */
+    SiteConfigSection hiddenSection(Message object) {
+        return SiteConfigSection.newBuilder()
+                .setHidden(true)
+                .addAllSettings(acceptedKeys().stream()
+                        .filter(SettingKey::isAlwaysOn)
+                        .map(key -> setting(key, object))
+                        .toList())
+                .build();
+    }
+
     private SiteConfigSetting setting(SettingKey key, Message object) {
         return SiteConfigSetting.newBuilder()
                 .setKey(nameOf(key))
@@ -115,8 +131,7 @@ enum SiteObject {
                 .setType(key.field().isRepeated() ? SiteConfigSetting.Type.TYPE_LIST : SiteConfigSetting.Type.TYPE_TEXT)
                 .setIsSet(SettingReader.isSet(object, key))
                 .addAllValues(texts(key, object))
-                .addAllDefaultValues(
-                        key.declared().getOnForNewSites() ? List.of() : written(key, SettingReader.defaultValue(key)))
+                .addAllDefaultValues(written(key, SettingReader.defaultValue(key)))
                 .build();
     }
 

@@ -8,6 +8,7 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.schema.SettingReader;
 import io.usher.node.config.option.RawValue;
+import io.usher.node.siteconfig.section.UpgradeSection;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.ReadConsistency;
 import io.usher.proto.v1.SharedAddress;
@@ -48,7 +49,8 @@ record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
             if (isWanted.test(object)) {
                 objects.put(object, object.read(broker, consistency));
             }
-            all.addSections(object.section(objects.getOrDefault(object, object.empty())));
+            Message present = objects.getOrDefault(object, object.empty());
+            all.addSections(object.section(present)).addSections(object.hiddenSection(present));
         }
         return new SiteValues(new ServedConfig(all.build()), objects);
     }
@@ -60,6 +62,16 @@ record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
                 ServedConfig.read(broker).config(),
                 ReadConsistency.READ_CONSISTENCY_UNSPECIFIED,
                 object -> arguments.stream().anyMatch(object::isNamedBy));
+    }
+
+    /** Whether a change would turn off what is always on. */
+    static boolean isIgnored(SiteConfigValue change) {
+        boolean isAlwaysOn = change.getKey().equals(UpgradeSection.CONDITIONS.name())
+                || SiteObject.of(change.getKey()).stream()
+                        .anyMatch(object -> object.acceptedKeys().stream()
+                                .anyMatch(key ->
+                                        key.isAlwaysOn() && object.nameOf(key).equals(change.getKey())));
+        return isAlwaysOn && String.join(",", change.getValuesList()).equalsIgnoreCase("false");
     }
 
     /** Returns the updates of the objects whose values really change. */
@@ -74,7 +86,7 @@ record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
     private static Update update(
             SiteObject object, Message present, List<SiteConfigValue> changes, SettingReader reader) {
         Message.Builder changed = present.toBuilder();
-        for (SettingKey key : object.keys()) {
+        for (SettingKey key : object.acceptedKeys()) {
             List<SiteConfigValue> own = changes.stream()
                     .filter(change -> change.getKey().equals(object.nameOf(key)))
                     .toList();
@@ -95,7 +107,7 @@ record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
         FieldMask.Builder mask = FieldMask.newBuilder();
         Map<String, List<String>> after = new LinkedHashMap<>();
         Message result = changed.build();
-        for (SettingKey key : object.keys()) {
+        for (SettingKey key : object.acceptedKeys()) {
             if (!SettingReader.effectiveValue(result, key).equals(SettingReader.effectiveValue(present, key))) {
                 mask.addPaths(key.field().getName());
                 after.put(object.nameOf(key), SiteObject.texts(key, result));
@@ -121,11 +133,11 @@ record SiteValues(ServedConfig keys, Map<SiteObject, Message> objects) {
         }
     }
 
-    /** An address is replaced as a whole, and a new one does not inherit the router id and the mode of the old one. */
+    /** An address is replaced as a whole, and a new one does not inherit the router id of the old one. */
     private static SharedAddress address(SharedAddress changed, List<SiteConfigValue> changes, List<String> fields) {
         SharedAddress.Builder address = changed.toBuilder().clearHolders().clearStandbys();
         if (fields.contains("virtual_ip") || fields.contains("load_balancer")) {
-            SiteObject.ADDRESS.keys().stream()
+            SiteObject.ADDRESS.acceptedKeys().stream()
                     .filter(key -> changes.stream()
                             .noneMatch(change -> change.getKey().equals(SiteObject.ADDRESS.nameOf(key))))
                     .forEach(key -> address.clearField(key.field()));

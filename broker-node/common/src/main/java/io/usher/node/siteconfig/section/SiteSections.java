@@ -27,7 +27,7 @@ public final class SiteSections {
         // Notifications
         all.add(new MailSection());
         all.add(new WebhookSection());
-        all.add(new NotificationsSection());
+
         all.add(new MonitoringSection());
 
         // The network
@@ -35,6 +35,8 @@ public final class SiteSections {
 
         // Backups
         all.add(BackupSection.SECTION);
+
+        all.add(new UpgradeSection());
 
         return all;
     }

@@ -79,9 +79,6 @@ public final class SharedAddressGrpc extends SharedAddressServiceGrpc.SharedAddr
         if (given.getRouterId() < 0 || given.getRouterId() > (given.hasVirtualIp() ? MAX_ROUTER_ID : 0)) {
             checks.violate("shared_address.router_id", "must be 1 to 255, and needs a virtual IP");
         }
-        if (given.getUnicast() && !given.hasVirtualIp()) {
-            checks.violate("shared_address.unicast", "needs a virtual IP");
-        }
         if (!given.hasLoadBalancer()) {
             return checks.required("shared_address.virtual_ip", () -> VirtualIps.requireValid(given.getVirtualIp()));
         }

@@ -75,6 +75,7 @@ public final class SiteConfigGrpc extends SiteConfigServiceGrpc.SiteConfigServic
                         .setId(section.id())
                         .setTitle(section.title())
                         .setHelp(section.help())
+                        .setHidden(section.isHidden())
                         .setTestable(hooks.test(section.id()).isPresent())
                         .setTestsUser(section.testsUser());
                 section.keys().forEach(key -> shown.addSettings(setting(key, config, keyring)));

@@ -10,7 +10,7 @@ const SHOWN_ELSEWHERE = ["broker-unreachable", "host-lost"];
 
 /** @type {[RegExp, string, string][]} Commands that a page can do as well, with its view and its title. */
 const COMMANDS = [
-  [/^(security update|site config|site set-address)/, "settings", "Settings"], [/^backup /, "backups", "Backups"],
+  [/^(site config (?!unset upgrade)|site set-address)/, "settings", "Settings"], [/^backup /, "backups", "Backups"],
   [/^gateway (list|remove)/, "gateways", "Gateways"], [/^host (list|get|trust|remove)/, "hosts", "Hosts"],
   [/^credential list/, "credentials", "Credentials"]
 ];
@@ -51,7 +51,7 @@ function inConsole(message) {
     }
     view ??= page;
     const [, declaration] = Object.entries(SETTINGS).find(([field, { option }]) =>
-      field.startsWith("SecuritySettings.") && command.split(" ").includes(`--${option}`)) ?? [];
+      field.startsWith("SecuritySettings.") && command.includes(` security.${option}=`)) ?? [];
     if (lead === "with " || lead === "see ") {
       return `${lead === "with " ? "under" : "see"} ${title}`;
     }

@@ -27,7 +27,8 @@ import { id, sentence } from "./words.js";
  */
 export async function readSections() {
   const { config: { sections, etag } } = await ask("SiteConfigService/GetSiteConfig");
-  return sections.map((/** @type {Section} */ section) => ({ ...section, etag, catalog: sections }));
+  const catalog = sections.filter((/** @type {{ hidden: boolean }} */ { hidden }) => !hidden);
+  return catalog.map((/** @type {Section} */ section) => ({ ...section, etag, catalog }));
 }
 
 /** @param {string} name */

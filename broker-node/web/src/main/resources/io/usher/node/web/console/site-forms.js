@@ -47,7 +47,7 @@ const SECOND_FACTOR = declared("SecuritySettings", {
 });
 
 const SECURITY = declared("SecuritySettings", {
-  signInLifetime: {}, signInIdleTimeout: {}, accessRecordRetentionDays: {}, strict: {},
+  signInLifetime: {}, signInIdleTimeout: {}, accessRecordRetentionDays: {},
   portalUrl: {
     ...ADVANCED, as: { ...TEXT, parse: (url) => url.replace(/\/$/, "") },
     hint: "Only if links must lead elsewhere than to the portal's name, such as https://desk.example.net:8443."
@@ -81,15 +81,14 @@ export function editSecondFactor(before) {
 
 /** @param {Values} before */
 export function editSecurity(before) {
-  const hostAccountsCount = (/** @type {Values} */ { strict, hostAccountRoles }) => !strict || hostAccountRoles;
   return {
     title: "Edit security settings", method: "SiteService/UpdateSecuritySettings",
     ...updateSiteObject("security", before,
       [...SECURITY, ...others("SecuritySettings", [...SECURITY, ...SECOND_FACTOR])]),
     warnings: (/** @type {Values} */ after) => [
-      hostAccountsCount(before) && !hostAccountsCount(after) && "Users who sign in with a host account lose their "
+      before.hostAccountRoles && !after.hostAccountRoles && "Users who sign in with a host account lose their "
         + "roles. If you are one of them, you will need a link from 'usher console' to get back in.",
-      !hostAccountsCount(before) && hostAccountsCount(after)
+      !before.hostAccountRoles && after.hostAccountRoles
         && "Root on any host will be able to create an account that has a role.",
       Number(after.accessRecordRetentionDays) < before.accessRecordRetentionDays
         && "Older events will be deleted from the access record."
