@@ -3,24 +3,32 @@ package io.usher.node.pki;
 import io.usher.node.files.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.cms.ContentInfo;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.cert.X509CRLHolder;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.openssl.PEMEncryptedKeyPair;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.X509TrustedCertificateBlock;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
 /**
  * The certificates, revocation lists and keys of a file, in the formats that CAs, openssl and Windows save. For a
@@ -28,10 +36,9 @@ import java.util.stream.Collectors;
  */
 public final class PemContents {
 
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
     private static final String BEGIN = "-----BEGIN ";
-    private static final Pattern STANDARD_PEM = Pattern.compile(
-            "-----BEGIN (?<kind>CERTIFICATE|X509 CRL|PRIVATE KEY)-----(?<content>[^-:]*+)-----END \\k<kind>-----");
+    private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 ]+-----");
+    private static final int STORE_VERSION = 3;
 
     private final Path file;
     private final List<X509Certificate> certificates = new ArrayList<>();
@@ -133,55 +140,40 @@ public final class PemContents {
             throw new GeneralSecurityException(
                     file + " holds an SSH key; convert a copy of it to PEM: ssh-keygen -p -m PKCS8 -f COPY");
         }
-        // Text copied out of a mail or a configuration has indented lines. If the last line had no line break, the
-        // appended text begins within it.
-        String lines = text.replace(BEGIN, "\n" + BEGIN)
+        // Text copied out of a mail or a configuration has indented lines, or has lost its line breaks. If the last
+        // line had none, the appended text begins within it.
+        String lines = BOUNDARY.matcher(text)
+                .replaceAll("\n$0\n")
                 .lines()
                 .map(String::strip)
-                .collect(Collectors.joining("\n", "", "\n"));
-        // Loaded only when needed: the library for the other formats takes a quarter of a second to load, for which
-        // every command would wait.
-        if (STANDARD_PEM.matcher(lines).replaceAll("").contains(BEGIN)) {
-            ForeignPem.read(lines, this);
-            return;
-        }
-        Matcher part = STANDARD_PEM.matcher(lines);
-        while (part.find()) {
-            byte[] encoded = Base64.getMimeDecoder().decode(part.group("content"));
-            switch (part.group("kind")) {
-                case "CERTIFICATE" -> addCertificates(encoded);
-                case "X509 CRL" -> addRevocationList(encoded);
-                default -> addKey(encoded);
+                .collect(Collectors.joining("\n"));
+        try (PEMParser parser = new PEMParser(new StringReader(lines))) {
+            for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
+                add(part);
             }
         }
     }
 
-    /** The encoding names the algorithm, and each key factory accepts only its own. */
-    private void addKey(byte... encoded) throws GeneralSecurityException {
-        for (String algorithm : ALGORITHMS) {
-            try {
-                keys.add(KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded)));
-                return;
-            } catch (InvalidKeySpecException e) {
-                // Another of the algorithms may match.
-            }
+    private void add(Object part) throws IOException, GeneralSecurityException {
+        if (part instanceof X509CertificateHolder certificate) {
+            addCertificates(certificate.getEncoded());
+        } else if (part instanceof X509TrustedCertificateBlock trusted) {
+            addCertificates(trusted.getCertificateHolder().getEncoded());
+        } else if (part instanceof ContentInfo several) {
+            addCertificates(several.getEncoded());
+        } else if (part instanceof X509CRLHolder list) {
+            revocationLists.add((X509CRL) factory().generateCRL(new ByteArrayInputStream(list.getEncoded())));
+        } else if (part instanceof PrivateKeyInfo key) {
+            keys.add(new JcaPEMKeyConverter().getPrivateKey(key));
+        } else if (part instanceof PEMKeyPair pair) {
+            add(pair.getPrivateKeyInfo());
+        } else if (part instanceof PKCS8EncryptedPrivateKeyInfo || part instanceof PEMEncryptedKeyPair) {
+            isEncrypted = true;
         }
-        throw new GeneralSecurityException("the private key in " + file + " is damaged, or of none of " + ALGORITHMS);
+        // The parameters of a curve precede its key, which repeats them; they can be skipped.
     }
 
-    void addKey(PrivateKey key) {
-        keys.add(key);
-    }
-
-    void addEncryptedKey() {
-        isEncrypted = true;
-    }
-
-    void addRevocationList(byte... encoded) throws GeneralSecurityException {
-        revocationLists.add((X509CRL) factory().generateCRL(new ByteArrayInputStream(encoded)));
-    }
-
-    void addCertificates(byte... encoded) throws CertificateException {
+    private void addCertificates(byte... encoded) throws CertificateException {
         factory()
                 .generateCertificates(new ByteArrayInputStream(encoded))
                 .forEach(certificate -> certificates.add((X509Certificate) certificate));
@@ -193,16 +185,17 @@ public final class PemContents {
                     file + " is a Java keystore; convert it to a PKCS #12 store first: keytool"
                             + " -importkeystore -srckeystore " + file + " -destkeystore NEW.p12 -deststoretype pkcs12");
         }
-        switch (ForeignPem.kind(bytes)) {
-            case CERTIFICATES -> addCertificates(bytes);
-            case STORE ->
-                throw new GeneralSecurityException(file + " is a PKCS #12 store (.p12, .pfx); take the certificates and"
-                        + " the key out of it: openssl pkcs12 -in " + file
-                        + " -nokeys -out NEW.crt; openssl pkcs12 -in "
-                        + file + " -nocerts -nodes -out NEW.key; add -legacy if openssl reports RC2 as unsupported");
-            case KEY ->
-                throw new GeneralSecurityException(file + " is binary (DER) instead of PEM; convert it: openssl pkey"
-                        + " -inform der -in " + file + " -out NEW.key");
+        // Keys and stores begin with the version of their format, certificates with the signed part.
+        if (!(ASN1Sequence.getInstance(bytes).getObjectAt(0) instanceof ASN1Integer version)) {
+            addCertificates(bytes);
+        } else if (version.hasValue(STORE_VERSION)) {
+            throw new GeneralSecurityException(file + " is a PKCS #12 store (.p12, .pfx); take the certificates and"
+                    + " the key out of it: openssl pkcs12 -in " + file
+                    + " -nokeys -out NEW.crt; openssl pkcs12 -in "
+                    + file + " -nocerts -nodes -out NEW.key; add -legacy if openssl reports RC2 as unsupported");
+        } else {
+            throw new GeneralSecurityException(file + " is binary (DER) instead of PEM; convert it: openssl pkey"
+                    + " -inform der -in " + file + " -out NEW.key");
         }
     }
 
