@@ -119,6 +119,9 @@ class NodeArchitectureTest {
     static final ArchRule jacksonStaysAtTheEdges = noClasses()
             .that()
             .resideOutsideOfPackages(CONFIG, CLI, COMMAND, AGENT, WEB)
+            // Takes the decoder of SnakeYAML, and no more.
+            .and()
+            .doNotHaveFullyQualifiedName("io.usher.node.files.SavedText")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.fasterxml.jackson..", "org.yaml..")

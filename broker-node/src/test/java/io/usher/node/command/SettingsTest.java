@@ -224,12 +224,14 @@ class SettingsTest {
             delimiter = '|',
             value = {
                 "{'site': {'name': 'site'},\\n 'pools': [{'name': 'pools/a'}],\\n 'pools': [{'name': 'pools/b'}]}"
-                        + "|line 3: pools is already given in line 2; combine the two",
-                "site: {name: site}\\npools:\\n- name: pools/a\\n  colour: red|line 4: Cannot find field: colour",
-                "site: {name: site}\\npools:\\n- name: pools/a\\n  userSessionLimit: many|line 4: Not an int32 value",
-                "site: {name: site\\npools: []|line 2: expected ',' or '}'",
-                "{'site': {'name': 'site'},}|line 1: Unexpected character",
-                "{'site': {'name': 'site'}}\\n{'site': {'name': 'site'}}|line 2: unexpected text after the end",
+                        + "|3: pools: is given twice; remove one",
+                "site: {name: site}\\npools:\\n- name: pools/a\\n  colour: red|4: Cannot find field: colour",
+                "site: {name: site}\\npools:\\n- name: pools/a\\n  userSessionLimit: many|4: Not an int32 value",
+                "site: {name: site\\npools: []|2: invalid YAML: expected ',' or '}'",
+                "{'site': {'name': 'site'} 'pools': []}|1: invalid YAML: expected ',' or '}'",
+                "{'site': {'name': 'site'}}\\n{'site': {'name': 'site'}}|2: invalid YAML",
+                "site: {name: site}\\n---\\nsite: {name: other}|3: found a second document",
+                "site: {name: site}\\npools: *other|2: an alias is not supported",
             })
     void refusesAFileWithTheLineAndTheCause(String text, String problem) throws IOException {
         Path file = Files.writeString(
@@ -238,7 +240,7 @@ class SettingsTest {
         Run run = Run.against(to, "site", "copy-settings", "--from-file", file.toString());
 
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.err()).startsWith("error: cannot use " + file + "; " + problem);
+        assertThat(run.err()).startsWith("error: cannot use " + file + "; settings:" + problem);
         assertThat(written()).isEmpty();
     }
 

@@ -1,24 +1,22 @@
 package io.usher.node.files;
 
+import com.google.common.io.CharStreams;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * The text of a file that a user wrote. Editors and shells save UTF-8 and UTF-16, with and without a byte order mark:
- * all of these are read. Other encodings look alike, so a file in one of them is refused with the line and the cause.
+ * The text of a file that a user wrote: UTF-8, or UTF-16 with a byte order mark. Other encodings cannot be told apart,
+ * so a file in one of them is refused with the line and the cause.
  */
 public final class SavedText {
 
     private static final Pattern LINE_END = Pattern.compile("\\R");
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** Far above any configuration; keeps a wrong file from filling the memory. */
     private static final int USUAL_MEBIBYTES = 4;
@@ -58,45 +56,35 @@ public final class SavedText {
      * @throws UnreadableTextException when it is no text
      */
     public static String decode(byte... bytes) throws UnreadableTextException {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-        Charset charset = charset(bytes);
-        CoderResult result = charset.newDecoder().decode(in, out, true);
-        String text = out.flip().toString();
-        if (result.isError()) {
-            String found = HexFormat.of().withUpperCase().toHexDigits(bytes[in.position()]);
+        UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(bytes));
+        String decoded;
+        try {
+            decoded = CharStreams.toString(reader);
+        } catch (IOException e) {
+            // Only decoding can fail, and the reader does not say where it failed.
+            Charset charset = Charset.forName(reader.getEncoding());
+            String text = withoutZero(new String(bytes, charset));
             String cause = charset.equals(StandardCharsets.UTF_8)
-                    ? ", as in a file saved as Latin-1, Windows-1252 or ANSI"
-                    : ", as in a file that was truncated";
+                    ? "saved as Latin-1, Windows-1252 or ANSI"
+                    : "that was truncated";
             throw new UnreadableTextException(
-                    line(text), "the byte 0x" + found + " is not valid " + charset + cause + "; save it as UTF-8");
+                    line(text, text.indexOf('\uFFFD')),
+                    "the text is not valid " + charset + ", as in a file " + cause + "; save it as UTF-8");
         }
+        return withoutZero(decoded);
+    }
+
+    private static String withoutZero(String text) throws UnreadableTextException {
         int zero = text.indexOf('\0');
         if (zero >= 0) {
             throw new UnreadableTextException(
-                    line(text.substring(0, zero)), "this is not a text file: it contains a zero byte");
+                    line(text, zero),
+                    "found a zero byte, as in a binary file, UTF-32, or UTF-16 without a byte order mark; save it as UTF-8");
         }
-        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        return text;
     }
 
-    /** Text starts with an ASCII character, which UTF-16 encodes as that byte and a zero, in either order. */
-    private static Charset charset(byte... bytes) {
-        if (bytes.length < 2) {
-            return StandardCharsets.UTF_8;
-        }
-        boolean isMarked = (bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff)
-                || (bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe);
-        if (isMarked) {
-            // Its decoder takes the order from the mark, and leaves the mark out.
-            return StandardCharsets.UTF_16;
-        }
-        if (bytes[0] == 0 && bytes[1] != 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return bytes[0] != 0 && bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-    }
-
-    private static int line(String before) {
-        return 1 + (int) LINE_END.matcher(before).results().count();
+    private static int line(String text, int index) {
+        return 1 + (int) LINE_END.matcher(text).region(0, index).results().count();
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,16 +27,31 @@ class SavedTextTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void isReadWithAndWithoutAByteOrderMark(String charset) throws IOException {
-        assertThat(SavedText.decode(saved("", Charset.forName(charset), TEXT))).isEqualTo(TEXT);
+    void isReadWithAByteOrderMark(String charset) throws IOException {
         assertThat(SavedText.decode(saved("\uFEFF", Charset.forName(charset), TEXT)))
                 .isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE", "UTF-16BE"})
+    void isUtf8WithoutOne(String charset) throws IOException {
+        assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
+        assertThatThrownBy(() -> SavedText.decode(TEXT.getBytes(charset)))
+                .hasMessageEndingWith("UTF-16 without a byte order mark; save it as UTF-8");
+    }
+
+    @Test
+    void isRefusedInUtf16ThatWasTruncated() {
+        byte[] whole = TEXT.getBytes(StandardCharsets.UTF_16);
+
+        assertThatThrownBy(() -> SavedText.decode(Arrays.copyOf(whole, whole.length - 5)))
+                .hasMessageStartingWith("line 2: the text is not valid UTF-16BE, as in a file that was truncated");
     }
 
     @Test
     void isRefusedInAnotherEncodingWithTheLineAndTheCause() {
         assertThatThrownBy(() -> SavedText.decode(saved("", StandardCharsets.ISO_8859_1, "a\r\nb\r\nMüller")))
-                .hasMessage("line 3: the byte 0xFC is not valid UTF-8, as in a file saved as Latin-1, Windows-1252"
+                .hasMessage("line 3: the text is not valid UTF-8, as in a file saved as Latin-1, Windows-1252"
                         + " or ANSI; save it as UTF-8");
     }
 
@@ -59,7 +75,7 @@ class SavedTextTest {
     @Test
     void isNoneInABinaryFile() {
         assertThatThrownBy(() -> SavedText.decode("PK\3\4\nsheet\0\0".getBytes(StandardCharsets.UTF_8)))
-                .hasMessageStartingWith("line 2: this is not a text file");
+                .hasMessageStartingWith("line 2: found a zero byte, as in a binary file");
     }
 
     @Test

@@ -102,7 +102,7 @@ class ExternalSessionSourceTest {
         ExternalSessionSource source = running("cat " + file);
 
         assertFails(source, SessionSourceException.Kind.MALFORMED);
-        assertThatThrownBy(source::observe).hasMessageContaining("line 2: the byte 0xFC is not valid UTF-8");
+        assertThatThrownBy(source::observe).hasMessageContaining("line 2: the text is not valid UTF-8");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.usher.node.cli.settings;
 import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Timestamp;
+import io.usher.node.cli.option.DocumentText;
 import io.usher.node.cli.output.IconText;
 import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.schema.SettingReader;
@@ -56,10 +57,7 @@ public final class SettingsFile {
             complaints.add(file + ": expected sections such as pools: and resources:, found an empty file");
             return;
         }
-        JsonText.read(file, text, complaints)
-                .map(List::of)
-                .orElseGet(() -> YamlText.documents(file, text, complaints))
-                .forEach(root -> document(file, root));
+        DocumentText.read(file, text, YamlText.Author.PERSON, complaints).forEach(root -> document(file, root));
     }
 
     private void document(String file, RawValue root) {

@@ -1,32 +1,25 @@
 package io.usher.node.cli.site;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.usher.node.cli.option.DocumentText;
+import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
+import io.usher.node.config.option.YamlText;
 import io.usher.node.files.InputFile;
 import io.usher.node.files.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A message of the API as 'usher' prints it and people edit it: JSON or YAML. Every complaint names the line. Texts are
@@ -36,12 +29,10 @@ public final class MessageFile {
     /** Room for the settings of the largest site. */
     private static final int MAX_MEBIBYTES = 256;
 
-    private final ObjectNode root;
-    private final Map<ObjectNode, Map<String, Integer>> lines;
+    private final RawValue.Entries root;
 
-    private MessageFile(ObjectNode root, Map<ObjectNode, Map<String, Integer>> lines) {
+    private MessageFile(RawValue.Entries root) {
         this.root = root;
-        this.lines = lines;
     }
 
     /**
@@ -54,29 +45,25 @@ public final class MessageFile {
         try (InputStream stream = InputFile.open(file)) {
             text = SavedText.read(stream, MAX_MEBIBYTES);
         }
-        try (JsonParser parser = parser(text)) {
-            Reading reading = new Reading(parser);
-            return new MessageFile(reading.whole(), reading.lines);
-        } catch (JsonProcessingException e) {
-            String problem = e.getCause() instanceof MarkedYAMLException yaml ? yaml.getProblem() : null;
-            String where =
-                    e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-            throw new IOException(where + (problem == null ? e.getOriginalMessage() : problem), e);
+        ConfigErrors complaints = new ConfigErrors();
+        List<RawValue> documents =
+                DocumentText.read(String.valueOf(file.getFileName()), text, YamlText.Author.PROGRAM, complaints);
+        if (!complaints.isEmpty()) {
+            throw new IOException(complaints.texts().get(0));
         }
-    }
-
-    private static JsonParser parser(String text) throws IOException {
-        if (text.stripLeading().startsWith("{")) {
-            return new JsonFactory().createParser(text);
+        if (documents.size() > 1) {
+            throw new IOException(documents.get(1).place().text() + ": found a second document; remove it");
         }
-        LoaderOptions options = new LoaderOptions();
-        options.setCodePointLimit(MAX_MEBIBYTES << 20);
-        return YAMLFactory.builder().loaderOptions(options).build().createParser(text);
+        if (documents.isEmpty() || !(documents.get(0) instanceof RawValue.Entries root)) {
+            throw new IOException(
+                    "expected keys with values, found " + (documents.isEmpty() ? "nothing" : "something else"));
+        }
+        return new MessageFile(root);
     }
 
     /** Whether a field is there at the top. */
     public boolean has(String field) {
-        return root.has(field);
+        return root.entries().containsKey(field);
     }
 
     /**
@@ -91,9 +78,9 @@ public final class MessageFile {
         }
     }
 
-    private static Optional<String> merge(JsonNode node, Message.Builder message) {
+    private static Optional<String> merge(RawValue value, Message.Builder message) {
         try {
-            JsonFormat.parser().merge(node.toString(), message);
+            JsonFormat.parser().merge(json(value).toString(), message);
             return Optional.empty();
         } catch (InvalidProtocolBufferException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -101,19 +88,19 @@ public final class MessageFile {
     }
 
     /** The parser reports no location, so this finds the first field that also fails when parsed alone. */
-    private String located(ObjectNode object, Message.Builder type, String problem) {
-        for (Map.Entry<String, JsonNode> field : object.properties()) {
-            ObjectNode alone = JsonNodeFactory.instance.objectNode().set(field.getKey(), field.getValue());
+    private static String located(RawValue.Entries object, Message.Builder type, String problem) {
+        for (Map.Entry<String, RawValue> field : object.entries().entrySet()) {
+            RawValue alone = new RawValue.Entries(object.place(), Map.ofEntries(field));
             Optional<String> own = merge(alone, type.getDefaultInstanceForType().newBuilderForType());
             if (own.isPresent()) {
-                int line = lines.getOrDefault(object, Map.of()).getOrDefault(field.getKey(), 1);
-                return within(field, type, own.get()).orElse("line " + line + ": " + own.get());
+                return within(field, type, own.get())
+                        .orElse(field.getValue().place().text() + ": " + own.get());
             }
         }
         return problem;
     }
 
-    private Optional<String> within(Map.Entry<String, JsonNode> field, Message.Builder type, String problem) {
+    private static Optional<String> within(Map.Entry<String, RawValue> field, Message.Builder type, String problem) {
         Optional<FieldDescriptor> descriptor = type.getDescriptorForType().getFields().stream()
                 .filter(one -> one.getJsonName().equals(field.getKey())
                         || one.getName().equals(field.getKey()))
@@ -122,78 +109,24 @@ public final class MessageFile {
         if (descriptor.isEmpty() || descriptor.get().isMapField()) {
             return Optional.empty();
         }
-        Iterable<JsonNode> parts = field.getValue() instanceof ArrayNode array ? array : List.of(field.getValue());
-        for (JsonNode part : parts) {
+        for (RawValue part :
+                field.getValue() instanceof RawValue.Items list ? list.items() : List.of(field.getValue())) {
             Message.Builder inner = type.newBuilderForField(descriptor.get());
-            if (part instanceof ObjectNode object && merge(part, inner).isPresent()) {
+            if (part instanceof RawValue.Entries object && merge(part, inner).isPresent()) {
                 return Optional.of(located(object, type.newBuilderForField(descriptor.get()), problem));
             }
         }
         return Optional.empty();
     }
 
-    /** One pass through a file. */
-    private static final class Reading {
-        private final JsonParser parser;
-        private final IdentityHashMap<ObjectNode, Map<String, Integer>> lines = new IdentityHashMap<>();
-
-        Reading(JsonParser parser) {
-            this.parser = parser;
+    private static JsonNode json(RawValue value) {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        if (value instanceof RawValue.Scalar scalar) {
+            return scalar.text().isEmpty() && !scalar.isQuoted() ? nodes.nullNode() : nodes.textNode(scalar.text());
         }
-
-        ObjectNode whole() throws IOException {
-            JsonToken first = parser.nextToken();
-            if (first != JsonToken.START_OBJECT) {
-                throw new IOException(
-                        "expected keys with values, found " + (first == null ? "nothing" : "something else"));
-            }
-            ObjectNode root = object();
-            if (parser.nextToken() != null) {
-                throw refused("unexpected text after the end, such as a second file; remove it");
-            }
-            return root;
+        if (value instanceof RawValue.Items list) {
+            return nodes.arrayNode().addAll(Lists.transform(list.items(), MessageFile::json));
         }
-
-        private ObjectNode object() throws IOException {
-            ObjectNode object = JsonNodeFactory.instance.objectNode();
-            Map<String, Integer> own = new HashMap<>();
-            lines.put(object, own);
-            while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String name = parser.currentName();
-                int line = parser.currentTokenLocation().getLineNr();
-                Integer before = own.put(name, line);
-                if (before != null) {
-                    throw refused(name + " is already given in line " + before + "; combine the two");
-                }
-                parser.nextToken();
-                object.set(name, value());
-            }
-            return object;
-        }
-
-        private JsonNode value() throws IOException {
-            if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-                throw refused("an alias is not supported; write the value out");
-            }
-            return switch (parser.currentToken()) {
-                case START_OBJECT -> object();
-                case START_ARRAY -> array();
-                case VALUE_NULL -> JsonNodeFactory.instance.nullNode();
-                default -> JsonNodeFactory.instance.textNode(parser.getText());
-            };
-        }
-
-        private ArrayNode array() throws IOException {
-            ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                array.add(value());
-            }
-            return array;
-        }
-
-        private IOException refused(String problem) {
-            return new IOException(
-                    "line " + parser.currentTokenLocation().getLineNr() + ": " + RawValue.visible(problem));
-        }
+        return nodes.objectNode().setAll(Maps.transformValues(((RawValue.Entries) value).entries(), MessageFile::json));
     }
 }

@@ -31,7 +31,7 @@ class SettingsFileTest {
     private final SettingsFile settings = new SettingsFile(NOW);
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,''", "UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF", "UTF-16LE,''"})
+    @CsvSource({"UTF-8,''", "UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF"})
     void readsWhatEditorsSave(String charset, String mark) {
         read(new ByteArrayInputStream((mark + TEXT).getBytes(Charset.forName(charset))), "-");
 
@@ -48,7 +48,7 @@ class SettingsFileTest {
         assertThat(settings.problems())
                 .singleElement()
                 .asString()
-                .startsWith("standard input:3: the byte 0xFC is not valid UTF-8")
+                .startsWith("standard input:3: the text is not valid UTF-8")
                 .endsWith("save it as UTF-8");
     }
 

@@ -36,7 +36,8 @@ public final class SettingsReader {
         ValueOrigin place = new ValueOrigin(ValueOrigin.Source.FILE, path.toString());
         try {
             return new KeyTree(options, complaints)
-                    .flatten(YamlText.documents(path.toString(), SavedText.read(path), complaints));
+                    .flatten(YamlText.documents(
+                            path.toString(), SavedText.read(path), YamlText.Author.PERSON, complaints));
         } catch (UnreadableTextException e) {
             complaints.unreadable(new ValueOrigin(ValueOrigin.Source.FILE, path + ":" + e.line()), e.problem());
         } catch (NoSuchFileException e) {

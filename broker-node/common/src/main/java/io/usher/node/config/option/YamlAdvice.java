@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.scanner.ScannerException;
 
 /** The usual mistakes in YAML, and what to write instead. Values are never quoted, since they may be secret. */
 final class YamlAdvice {
@@ -24,6 +25,8 @@ final class YamlAdvice {
 
     private static final Pattern SPECIAL_START =
             Pattern.compile("^[ -]*+(?:[\\w.-]++:\\s++)?([*@%`&!|>]|\\{\\w++}(?=\\S))");
+
+    private static final Pattern ESCAPE_BEFORE = Pattern.compile("\\\\[xuU]?$");
 
     private static final int LINES_BACK = 5;
 
@@ -57,7 +60,7 @@ final class YamlAdvice {
         List<String> lines = text.lines().limit(line(failure) + 1L).toList();
         String line = lines.size() > line(failure) ? lines.get(line(failure)) : "";
         return foreign(lines)
-                .or(() -> advice(String.valueOf(failure.getProblem()), line))
+                .or(() -> advice(failure, line))
                 .orElseGet(() -> failure.getProblem() + beginning(failure));
     }
 
@@ -72,19 +75,24 @@ final class YamlAdvice {
         return Optional.empty();
     }
 
-    private static Optional<String> advice(String problem, String line) {
+    /** Judges by the character at which the parser stopped. */
+    private static Optional<String> advice(MarkedYAMLException failure, String line) {
+        int column =
+                failure.getProblemMark() == null ? 0 : failure.getProblemMark().getColumn();
+        int stop = line.offsetByCodePoints(0, Math.min(column, line.codePointCount(0, line.length())));
         Matcher special = SPECIAL_START.matcher(line);
-        if (problem.contains("escape")) {
+        if (failure instanceof ScannerException
+                && ESCAPE_BEFORE.matcher(line).region(0, stop).find()) {
             return Optional.of(BACKSLASH);
         }
-        if (problem.contains("(TAB)")) {
+        if (line.startsWith("\t", stop)) {
             return Optional.of("the line is indented with a tab; indent with spaces");
         }
         if (special.find()) {
             char first = special.group(1).charAt(0);
             return Optional.of("put a value that begins with " + first + " in single quotes, as in '" + first + "...'");
         }
-        if (problem.startsWith("mapping values are not allowed")) {
+        if (failure.getContextMark() == null && line.startsWith(":", stop)) {
             return Optional.of("unexpected colon; put a value that contains ': ' in single quotes, indent keys of one"
                     + " level alike, and check that the line before has a space after its colon");
         }

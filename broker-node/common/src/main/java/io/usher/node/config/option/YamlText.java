@@ -29,9 +29,6 @@ public final class YamlText {
     /** Most levels of lists and keys within each other. */
     public static final int DEEPEST = 16;
 
-    /** Most values of a file, each of which takes far more memory than its text. */
-    public static final int MAX_VALUES = 1_000_000;
-
     /** The parser's time grows with the square of a line's length. */
     public static final int MAX_LINE = 1 << 20;
 
@@ -40,7 +37,26 @@ public final class YamlText {
             Pattern.compile("tag:yaml\\.org,2002:(str|int|float|bool|null|timestamp|map|seq)");
     private static final Pattern TAB_AFTER_TEXT = Pattern.compile("(?<=\\S)[ \\t]++");
 
+    /** Who usually writes a kind of file. */
+    public enum Author {
+        PERSON(1_000_000),
+        /** Means every escape and line break, and may export the largest site. */
+        PROGRAM(20_000_000);
+
+        private final int maxValues;
+
+        Author(int maxValues) {
+            this.maxValues = maxValues;
+        }
+
+        /** Most values of a file, each of which takes far more memory than its text. */
+        public int maxValues() {
+            return maxValues;
+        }
+    }
+
     private final String text;
+    private final Author author;
     private final boolean areTabsReplaced;
     private final IntFunction<ValueOrigin> places;
     private final ConfigErrors complaints = new ConfigErrors();
@@ -51,8 +67,9 @@ public final class YamlText {
     private int codePointsPassed;
     private int unitsPassed;
 
-    private YamlText(String text, boolean areTabsReplaced, IntFunction<ValueOrigin> places) {
+    private YamlText(String text, Author author, boolean areTabsReplaced, IntFunction<ValueOrigin> places) {
         this.text = text;
+        this.author = author;
         this.areTabsReplaced = areTabsReplaced;
         this.places = places;
         LoaderOptions options = new LoaderOptions();
@@ -61,7 +78,7 @@ public final class YamlText {
     }
 
     /** Reads the documents of a file that are not empty. Complains about invalid YAML, and then returns none. */
-    public static List<RawValue> documents(String file, String text, ConfigErrors complaints) {
+    public static List<RawValue> documents(String file, String text, Author author, ConfigErrors complaints) {
         IntFunction<ValueOrigin> places = line -> new ValueOrigin(ValueOrigin.Source.FILE, file + ":" + (line + 1));
         int fitting =
                 (int) text.lines().takeWhile(line -> line.length() <= MAX_LINE).count();
@@ -71,7 +88,7 @@ public final class YamlText {
             return List.of();
         }
         try {
-            return parse(text, places, complaints);
+            return parse(text, author, places, complaints);
         } catch (MarkedYAMLException e) {
             complaints.unreadable(places.apply(YamlAdvice.line(e)), "invalid YAML: " + YamlAdvice.of(e, text));
         } catch (ReaderException e) {
@@ -89,7 +106,7 @@ public final class YamlText {
     public static Optional<RawValue> value(ValueOrigin place, String text) {
         ConfigErrors complaints = new ConfigErrors();
         try {
-            List<RawValue> found = parse(text, line -> place, complaints);
+            List<RawValue> found = parse(text, Author.PERSON, line -> place, complaints);
             return complaints.isEmpty() && found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
         } catch (YAMLException e) {
             // The caller says what it expected.
@@ -98,14 +115,15 @@ public final class YamlText {
     }
 
     /** YAML allows a tab wherever a space separates two things, but SnakeYAML only in some of those places. */
-    private static List<RawValue> parse(String text, IntFunction<ValueOrigin> places, ConfigErrors complaints) {
+    private static List<RawValue> parse(
+            String text, Author author, IntFunction<ValueOrigin> places, ConfigErrors complaints) {
         try {
-            return new YamlText(text, false, places).all(complaints);
+            return new YamlText(text, author, false, places).all(complaints);
         } catch (MarkedYAMLException e) {
             if (text.indexOf('\t') < 0) {
                 throw e;
             }
-            return new YamlText(text, true, places).all(complaints);
+            return new YamlText(text, author, true, places).all(complaints);
         }
     }
 
@@ -130,8 +148,9 @@ public final class YamlText {
 
     /** @param key place of the key, where people look for what stands below it */
     private RawValue next(ValueOrigin key, int depth) {
-        if (depth > DEEPEST || ++values > MAX_VALUES) {
-            throw new YAMLException("expected at most " + MAX_VALUES + " values in " + DEEPEST + " levels, found more");
+        if (depth > DEEPEST || ++values > author.maxValues()) {
+            throw new YAMLException(
+                    "expected at most " + author.maxValues() + " values in " + DEEPEST + " levels, found more");
         }
         ValueOrigin place = nextPlace();
         Event event = parser.getEvent();
@@ -162,6 +181,7 @@ public final class YamlText {
         }
         // Who writes a tag knows YAML, and means the escapes.
         if (tag == null
+                && author == Author.PERSON
                 && event.getScalarStyle() == ScalarStyle.DOUBLE_QUOTED
                 && YamlAdvice.hasUnmeantEscape(written, value)) {
             complaints.add(place, YamlAdvice.BACKSLASH);
@@ -169,7 +189,7 @@ public final class YamlText {
         boolean isNull = tag == null ? event.isPlain() && NULLS.contains(value) : tag.endsWith(":null");
         boolean isBlock = event.getScalarStyle() == ScalarStyle.FOLDED || event.getScalarStyle() == ScalarStyle.LITERAL;
         // A block ends with a line break, which nobody means as a part of the value.
-        String meant = isBlock ? value.stripTrailing() : value;
+        String meant = isBlock && author == Author.PERSON ? value.stripTrailing() : value;
         return new RawValue.Scalar(place, isNull ? "" : meant, !event.isPlain() && !isBlock);
     }
 

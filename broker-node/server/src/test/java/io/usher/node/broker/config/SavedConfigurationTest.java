@@ -51,7 +51,7 @@ class SavedConfigurationTest {
         assertThat(complaints((FILE + "# für Bremen").getBytes(StandardCharsets.ISO_8859_1)))
                 .singleElement()
                 .asString()
-                .startsWith("usher.yaml:4: the byte 0xFC is not valid UTF-8");
+                .startsWith("usher.yaml:4: the text is not valid UTF-8");
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package io.usher.node.cli.settings;
+package io.usher.node.cli.option;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,33 +15,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Parses JSON into values with source locations. The parser for YAML 1.1 lacks some of its escapes and characters. */
-final class JsonText {
-
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(YamlText.DEEPEST)
-                    .maxStringLength(YamlText.MAX_LINE)
-                    .maxTokenCount(YamlText.MAX_VALUES)
-                    .build())
-            .build();
-
+/**
+ * Reads the YAML or JSON files that commands take, as values with source locations. JSON has its own parser, since that
+ * of YAML 1.1 lacks some of its escapes and characters.
+ */
+public final class DocumentText {
     private final String file;
     private final JsonParser parser;
     private final ConfigErrors complaints = new ConfigErrors();
 
-    private JsonText(String file, JsonParser parser) {
+    private DocumentText(String file, JsonParser parser) {
         this.file = file;
         this.parser = parser;
     }
 
-    /** Reads a file that is one JSON object; empty for any other text. */
-    static Optional<RawValue> read(String file, String text, ConfigErrors complaints) {
-        try (JsonParser parser = FACTORY.createParser(text)) {
+    /** Reads the documents of a file that are not empty. Complains about invalid syntax, and then returns none. */
+    public static List<RawValue> read(String file, String text, YamlText.Author author, ConfigErrors complaints) {
+        return json(file, text, author, complaints)
+                .map(List::of)
+                .orElseGet(() -> YamlText.documents(file, text, author, complaints));
+    }
+
+    /** Empty unless the text is one JSON object. */
+    private static Optional<RawValue> json(String file, String text, YamlText.Author author, ConfigErrors complaints) {
+        StreamReadConstraints limits = StreamReadConstraints.builder()
+                .maxNestingDepth(YamlText.DEEPEST)
+                .maxStringLength(YamlText.MAX_LINE)
+                .maxTokenCount(author.maxValues())
+                .build();
+        try (JsonParser parser =
+                JsonFactory.builder().streamReadConstraints(limits).build().createParser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return Optional.empty();
             }
-            JsonText reading = new JsonText(file, parser);
+            DocumentText reading = new DocumentText(file, parser);
             RawValue root = reading.value(reading.place());
             if (parser.nextToken() != null) {
                 return Optional.empty();
