@@ -53,7 +53,7 @@ final class NameCheck {
                     .filter(other -> !areOfTwoDomains(names.user(other), names.user(name)))
                     .forEach(other -> tell("has user '" + name + "' where brokers send '" + other
                             + "', and the site treats them as two users: configure the user domains, see 'usher"
-                            + " site config get site'"));
+                            + " site config show site -o wide'"));
             String other = known.putIfAbsent(names.user(name), name);
             if (other != null && areOfTwoDomains(other, name)) {
                 tell("has users '" + other + "' and '" + name + "', and the site treats them as one user: if they"

@@ -26,7 +26,7 @@ class NameCheckTest {
         look(kept, List.of("vera"), "vera@corp.example", "bob");
 
         assertThat(warnings).hasSize(1);
-        assertThat(warnings.get(0)).contains("'vera@corp.example'", "'vera'", "usher site update");
+        assertThat(warnings.get(0)).contains("'vera@corp.example'", "'vera'", "usher site config show site");
     }
 
     @Test
@@ -34,7 +34,7 @@ class NameCheckTest {
         look(DROPPED, List.of(), "vera@corp.example", "PARTNER\\vera");
 
         assertThat(warnings).hasSize(1);
-        assertThat(warnings.get(0)).contains("--user-domains keep");
+        assertThat(warnings.get(0)).contains("site config set site.user-domains=keep");
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.usher.proto.v1.CreateSignInResponse;
 import io.usher.proto.v1.DeleteSignInResponse;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptResponse;
+import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GetBrandingResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
@@ -53,6 +54,7 @@ import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.SignInAttemptServiceGrpc;
 import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.SyncGatewayConfigResponse;
 import io.usher.proto.v1.UserResource;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -142,6 +144,9 @@ final class FakeSite implements AutoCloseable {
                 request -> GetBrandingResponse.newBuilder()
                         .setBranding(Objects.requireNonNull(branding.get()).get())
                         .build());
+        serve(
+                GatewayConfigServiceGrpc.getSyncGatewayConfigMethod(),
+                request -> SyncGatewayConfigResponse.newBuilder().setEtag("0-0").build());
         serveBackups();
         serveAgentlessHosts();
         serve(HostHealthServiceGrpc.getReportLogonMethod(), request -> {
